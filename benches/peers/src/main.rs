@@ -31,7 +31,7 @@ type Failure = Box<dyn Error + Send + Sync>;
 
 /// How often each of them is measured, and for how long each time.
 const ROUNDS: usize = 9;
-const EACH: Duration = Duration::from_millis(400);
+const ROUND_DURATION: Duration = Duration::from_millis(400);
 /// How long a lock lasts if no client releases it.
 const TTL: Duration = Duration::from_secs(10);
 
@@ -91,7 +91,7 @@ async fn main() -> Result<(), Failure> {
         took[2].push(measure(&other).await?);
     }
     println!("| | p50, µs | times as long as by hand |\n|---|---|---|");
-    let names = ["by hand".to_owned(), named("locklab-locks"), named("rslock")];
+    let names = ["by hand".to_owned(), name_with_version("locklab-locks"), name_with_version("rslock")];
     let by_hand = took[0].clone();
     for (name, took) in names.into_iter().zip(took) {
         let ratios: Vec<f64> = took.iter().zip(&by_hand).map(|(it, hand)| it / hand).collect();
@@ -103,7 +103,7 @@ async fn main() -> Result<(), Failure> {
 }
 
 /// A package with its version.
-fn named(package: &str) -> String {
+fn name_with_version(package: &str) -> String {
     let entry = format!("name = \"{package}\"\nversion = \"");
     let version = VERSIONS.split_once(&entry).and_then(|(_, rest)| rest.split('"').next());
     format!("`{package}` {}", version.unwrap_or_default())
@@ -123,7 +123,7 @@ fn cell(mut rounds: Vec<f64>, digits: usize) -> String {
 async fn measure(pair: &impl AsyncFn() -> Result<(), Failure>) -> Result<f64, Failure> {
     let began = Instant::now();
     let mut took = Vec::new();
-    while took.is_empty() || began.elapsed() < EACH {
+    while took.is_empty() || began.elapsed() < ROUND_DURATION {
         let started = Instant::now();
         pair().await?;
         took.push(started.elapsed());

@@ -44,7 +44,7 @@ impl ClientGroup {
     }
 
     /// Like [`Self::connect_all`], but each client cycles through several paths.
-    pub async fn cycling(at: SocketAddr, paths: &[Vec<String>]) -> Result<Self, Cause> {
+    pub async fn connect_round_robin(at: SocketAddr, paths: &[Vec<String>]) -> Result<Self, Cause> {
         Self::connect(at, paths.iter().map(Vec::as_slice)).await
     }
 

@@ -62,9 +62,9 @@ async fn validate_model() -> Result<(), Cause> {
     });
     let mut remaining: Vec<Measured> = strategies.into_iter().map(Measured::new).collect();
     let mut done = Vec::new();
-    while let Some(kind) = remaining.first().map(needs) {
+    while let Some(kind) = remaining.first().map(required_backend) {
         let (mut group, rest): (Vec<_>, _) =
-            remaining.into_iter().partition(|it| needs(it) == kind);
+            remaining.into_iter().partition(|it| required_backend(it) == kind);
         let time_left = all.saturating_sub(began.elapsed());
         let share = time_left.mul_f64(group.len() as f64 / (group.len() + rest.len()) as f64);
         measure(&mut group, kind.into(), machine, Instant::now() + share).await;
@@ -77,7 +77,7 @@ async fn validate_model() -> Result<(), Cause> {
 
 /// The backends that a strategy needs, besides Redis. No others run during its measurement, so all
 /// backend CPU time is attributable to it.
-fn needs(Measured { row, .. }: &Measured) -> Backend {
+fn required_backend(Measured { row, .. }: &Measured) -> Backend {
     if row.store == Store::Redis { row.backend } else { row.store.into() }
 }
 

@@ -19,13 +19,13 @@ use crate::{
     buyers::{ClientGroup, RunStats},
     model::{Limit, Purchase},
     relay,
-    servers::{FIRST, LAST, PLACEMENTS, REMOTE, Testbed},
+    servers::{CALIBRATION_PLACEMENT, LARGEST_PLACEMENT, PLACEMENTS, REMOTE, Testbed},
 };
 
 /// How long each case is measured in each round.
-const SHORT: Duration = Duration::from_millis(400);
+const CASE_DURATION: Duration = Duration::from_millis(400);
 /// How long the cost of a purchase is measured. CPU time has a resolution of 10 ms.
-const LONG: Duration = Duration::from_millis(1_200);
+const CPU_SAMPLE_DURATION: Duration = Duration::from_millis(1_200);
 /// The default size of a server's database connection pool.
 const POOL: f64 = 10.0;
 
@@ -38,7 +38,7 @@ pub struct Case {
     pub is_hot_key: bool,
 }
 
-const fn many(place: usize) -> Case {
+const fn uncontended_case(place: usize) -> Case {
     Case { place, buyers: 32, is_hot_key: false }
 }
 
@@ -47,8 +47,15 @@ const fn one(place: usize) -> Case {
 }
 
 /// The first case calibrates the model. The others validate it.
-pub const CASES: [Case; 7] =
-    [many(FIRST), many(1), many(2), many(LAST), one(FIRST), one(LAST), one(REMOTE)];
+pub const CASES: [Case; 7] = [
+    uncontended_case(CALIBRATION_PLACEMENT),
+    uncontended_case(1),
+    uncontended_case(2),
+    uncontended_case(LARGEST_PLACEMENT),
+    one(CALIBRATION_PLACEMENT),
+    one(LARGEST_PLACEMENT),
+    one(REMOTE),
+];
 
 /// One strategy, with one sample per round.
 pub struct Measured {
@@ -72,7 +79,7 @@ impl Measured {
     /// another's queue.
     pub async fn create_products(&mut self, testbed: &Testbed) -> Result<(), Cause> {
         self.idle = testbed.idle;
-        let at = testbed.locklabs[FIRST].address;
+        let at = testbed.locklabs[CALIBRATION_PLACEMENT].address;
         for case in &CASES {
             let products = if case.is_hot_key { 1 } else { case.buyers };
             let products: Vec<_> = (0..products).map(|it| product(self.row, case, it)).collect();
@@ -89,7 +96,9 @@ impl Measured {
             let mut client_group =
                 ClientGroup::connect_all(testbed.locklabs[case.place].address, &paths).await?;
             let before = testbed.cpu_times();
-            let stats = client_group.run_for(if index == 0 { LONG } else { SHORT }).await?;
+            let stats = client_group
+                .run_for(if index == 0 { CPU_SAMPLE_DURATION } else { CASE_DURATION })
+                .await?;
             if index == 0 {
                 let cpu_times = iter::zip(before, testbed.cpu_times());
                 for (cpu, (before, after)) in self.cpu.iter_mut().zip(cpu_times) {
@@ -98,11 +107,11 @@ impl Measured {
             }
             self.rates[index].push(stats.sold / stats.seconds);
         }
-        for (alone, place) in self.alone.iter_mut().zip([FIRST, REMOTE]) {
+        for (alone, place) in self.alone.iter_mut().zip([CALIBRATION_PLACEMENT, REMOTE]) {
             let path = purchase(self.row, &one(place), 0);
             let mut buyer =
                 ClientGroup::connect_all(testbed.locklabs[place].address, &[path]).await?;
-            let RunStats { sold, seconds, .. } = buyer.run_for(SHORT).await?;
+            let RunStats { sold, seconds, .. } = buyer.run_for(CASE_DURATION).await?;
             alone.push(seconds / sold);
         }
         Ok(())
@@ -118,7 +127,7 @@ impl Measured {
             idle: self.idle,
             trips: (away - alone) / relay::REMOTE.as_secs_f64(),
             pool: if is_redis { f64::INFINITY } else { POOL },
-            is_one_step: is_redis && self.row.steps.contains(&Step::Take),
+            is_atomic: is_redis && self.row.steps.contains(&Step::Take),
             has_disk: !is_redis || !matches!(self.row.backend, Backend::Redis | Backend::Redlock),
             observed_rate: f64::INFINITY,
         };

@@ -5,7 +5,7 @@
 const PROGRAMS: [&str; 3] = ["Locklab", "store", "buyers"];
 
 /// Below this fraction of the CPU-bound throughput, a server has another bottleneck.
-const BUSY: f64 = 0.8;
+const CPU_BOUND_THRESHOLD: f64 = 0.8;
 
 /// The cost of one purchase.
 #[derive(Debug, Clone, Copy)]
@@ -21,7 +21,7 @@ pub struct Purchase {
     /// The connection pool size per server; infinite for a multiplexed connection.
     pub pool: f64,
     /// Whether the sale is one atomic operation, so that purchases need not wait for each other.
-    pub is_one_step: bool,
+    pub is_atomic: bool,
     /// Whether the store or the lock service writes to a disk before it answers.
     pub has_disk: bool,
     /// The measured throughput of one server, if it is far from CPU-bound. Otherwise infinite.
@@ -71,25 +71,25 @@ impl Purchase {
             observed_rate,
         ];
         // Programs may share cores, so each group of them is limited by all the cores that it has.
-        tightest((1..8).map(|group| self.on_cores(site, group)).chain(others))
+        bottleneck((1..8).map(|group| self.cpu_limit(site, group)).chain(others))
     }
 
     /// The throughput on one hot product. Unless the sale is atomic, purchases run one at a time,
     /// and the next request has already arrived when one ends.
     pub fn hot_key_limit(&self, site: &Site) -> Limit {
         let turn = self.alone - self.idle + self.trips * site.away;
-        let turns = if self.is_one_step { f64::INFINITY } else { 1.0 / turn };
-        tightest([self.uncontended_limit(site), Limit::new(turns, "turns")])
+        let turns = if self.is_atomic { f64::INFINITY } else { 1.0 / turn };
+        bottleneck([self.uncontended_limit(site), Limit::new(turns, "turns")])
     }
 
     /// Calibrates the model with the measured throughput of one server.
     pub fn after(self, rate: f64, site: &Site) -> Self {
-        let is_explained = rate >= BUSY * self.uncontended_limit(site).rate;
+        let is_explained = rate >= CPU_BOUND_THRESHOLD * self.uncontended_limit(site).rate;
         Self { observed_rate: if is_explained { f64::INFINITY } else { rate }, ..self }
     }
 
     /// The CPU limit of a group of programs. Each bit of `group` is a program.
-    fn on_cores(&self, site: &Site, group: u32) -> Limit {
+    fn cpu_limit(&self, site: &Site, group: u32) -> Limit {
         let mut cores = 0_u64;
         let mut seconds = 0.0;
         let mut names = Vec::new();
@@ -105,7 +105,7 @@ impl Purchase {
 }
 
 /// The lowest limit. What could not be measured is NaN, and limits nothing.
-fn tightest(limits: impl IntoIterator<Item = Limit>) -> Limit {
+fn bottleneck(limits: impl IntoIterator<Item = Limit>) -> Limit {
     let none = Limit::new(f64::INFINITY, "");
     limits.into_iter().fold(none, |min, next| if next.rate < min.rate { next } else { min })
 }
@@ -120,7 +120,7 @@ mod tests {
         idle: 100e-6,
         trips: 5.0,
         pool: f64::INFINITY,
-        is_one_step: false,
+        is_atomic: false,
         has_disk: false,
         observed_rate: f64::INFINITY,
     };
@@ -157,7 +157,7 @@ mod tests {
         check(&PURCHASE.hot_key_limit(&APART), 2_500.0, "turns");
         let far = Site { servers: 10.0, cores: [0x3ff, 0x400, 0x800], away: 1e-3, ..APART };
         check(&PURCHASE.hot_key_limit(&far), 1.0 / 5.4e-3, "turns");
-        let atomic = Purchase { is_one_step: true, ..PURCHASE };
+        let atomic = Purchase { is_atomic: true, ..PURCHASE };
         check(&atomic.hot_key_limit(&APART), 10_000.0, "Locklab");
     }
 

@@ -30,9 +30,9 @@ pub struct Placement {
 }
 
 /// The deployment that calibrates the model.
-pub const FIRST: usize = 0;
+pub const CALIBRATION_PLACEMENT: usize = 0;
 /// The deployment with the most servers.
-pub const LAST: usize = 3;
+pub const LARGEST_PLACEMENT: usize = 3;
 /// The deployment with added latency to the store.
 pub const REMOTE: usize = 4;
 
@@ -233,8 +233,11 @@ impl Testbed {
             Locklab::start(&cores, &["--servers", &servers], uses)
         };
         let locklabs = PLACEMENTS.iter().map(start).collect::<Result<Vec<_>, _>>()?;
-        let mut reader =
-            ClientGroup::connect_all(locklabs[FIRST].address, &["/livez".to_owned()]).await?;
+        let mut reader = ClientGroup::connect_all(
+            locklabs[CALIBRATION_PLACEMENT].address,
+            &["/livez".to_owned()],
+        )
+        .await?;
         let stats = reader.run_for(Duration::from_millis(400)).await?;
         Ok(Self { locklabs, idle: stats.seconds / stats.responses, backend_host })
     }
@@ -243,7 +246,7 @@ impl Testbed {
     /// clients in this process. NaN if unknown.
     pub fn cpu_times(&self) -> [f64; 3] {
         let store = proc::children(self.backend_host.pid()).into_iter().map(proc::cpu).sum();
-        [proc::cpu(self.locklabs[FIRST].pid()), store, cpu::here()].map(
+        [proc::cpu(self.locklabs[CALIBRATION_PLACEMENT].pid()), store, cpu::here()].map(
             |cpu_times: Option<Duration>| {
                 cpu_times.map_or(f64::NAN, |cpu_times| cpu_times.as_secs_f64())
             },

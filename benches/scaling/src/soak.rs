@@ -32,7 +32,7 @@ use crate::{
     settings, tables,
 };
 
-const HAS_GROWN: u8 = 1;
+const EXIT_GROWTH: u8 = 1;
 const NOT_MEASURED: u8 = 2;
 
 /// The interval between a client's requests.
@@ -47,12 +47,12 @@ const IDLE: Duration = Duration::from_secs(20);
 /// How many purchases wait at the same time: one for each connection that Locklab accepts.
 const WAITING: u16 = 10_000;
 /// How much memory they may add to what their connections take, in MB.
-const WAITING_MB: f64 = 100.0;
+const WAITER_MEMORY_MAX_MB: f64 = 100.0;
 /// The time allowed to free that memory after the clients disconnect. The allocator returns memory
 /// lazily, so what remains varies between runs, and can exceed its limit.
 const RECOVERY_TIME: Duration = Duration::from_secs(60);
 /// How much of it the server may still have by then, in MB.
-const LEFT_MB: f64 = 10.0;
+const RETAINED_MEMORY_MAX_MB: f64 = 10.0;
 
 /// The medians of the first and of the last fifth of some samples.
 struct Trend {
@@ -143,8 +143,11 @@ async fn measure(page: Option<&str>) -> Result<u8, Cause> {
     println!("{}", tables::place(machine));
     tables::publish(&[("soak", text)], page)?;
     let [_, waiting, left] = client_group;
-    if series.values().any(|it| it.has_grown) || waiting > WAITING_MB || left > LEFT_MB {
-        return Ok(HAS_GROWN);
+    if series.values().any(|it| it.has_grown)
+        || waiting > WAITER_MEMORY_MAX_MB
+        || left > RETAINED_MEMORY_MAX_MB
+    {
+        return Ok(EXIT_GROWTH);
     }
     Ok(if waiting.is_nan() { NOT_MEASURED } else { 0 })
 }
@@ -299,9 +302,9 @@ fn format_results(about: &str, series: &BTreeMap<String, Trend>, costs: &Costs) 
          of CPU time.
 \
          {count} connections add {connected} MB, and as many waiting purchases another {waiting} MB \
-         (limit: {WAITING_MB}).
+         (limit: {WAITER_MEMORY_MAX_MB}).
 \
-         Of that, {left} MB (limit: {LEFT_MB}) remain {} s after they disconnect.
+         Of that, {left} MB (limit: {RETAINED_MEMORY_MAX_MB}) remain {} s after they disconnect.
 ",
         RECOVERY_TIME.as_secs()
     )

@@ -20,7 +20,7 @@ use crate::{
 };
 
 const UNCONTENDED: Load = Load { clients: 32, products: 32 };
-const ALONE: Load = Load { clients: 1, products: 1 };
+const SINGLE_CLIENT: Load = Load { clients: 1, products: 1 };
 const HOT: Load = Load { clients: 8, products: 1 };
 /// It keeps both cores busy, and waits for no disk.
 const REFERENCE: StrategyId = StrategyId::Safe;
@@ -62,7 +62,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         all.push(Results {
             row,
             round_trips: round_trips::actual(row)?,
-            alone: Workload::prepare(near.target(), row, "alone", ALONE).await?,
+            alone: Workload::prepare(near.target(), row, "alone", SINGLE_CLIENT).await?,
             hot: Workload::prepare(near.target(), row, "hot", HOT).await?,
             remote: Workload::prepare(away.target(), row, "away", HOT).await?,
         });

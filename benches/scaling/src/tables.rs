@@ -28,7 +28,7 @@ const FORECAST: [f64; 2] = [0.05, 0.95];
 /// The network round-trip time that forecasts assume, in seconds.
 const NETWORK: f64 = 0.5e-3;
 /// The number of servers, and of k6 machines, that forecasts assume.
-const TEN: u8 = 10;
+const FORECAST_SERVERS: u8 = 10;
 
 /// Everything that is printed of a run.
 pub fn blocks(all: &[Measured], k6: f64, machine: u32) -> [Block<'static>; 6] {
@@ -169,10 +169,10 @@ fn verdict(all: &[Measured], machine: u32) -> String {
 
 /// Forecasts for deployments that do not fit on one machine.
 fn forecasts(all: &[Measured], k6: f64, machine: u32) -> String {
-    let offered_rate = f64::from(TEN) * f64::from(machine) / k6;
+    let offered_rate = f64::from(FORECAST_SERVERS) * f64::from(machine) / k6;
     let about_k6 = match offered_rate.is_finite() {
         true => format!(
-            "k6 takes {} µs of a processor for a purchase, so {TEN} machines with as many cores as \
+            "k6 takes {} µs of a processor for a purchase, so {FORECAST_SERVERS} machines with as many cores as \
              this one ask for {} purchases/s at most.\n\n",
             rough(k6 * 1e6),
             rough(offered_rate)
@@ -189,13 +189,13 @@ fn forecasts(all: &[Measured], k6: f64, machine: u32) -> String {
         let purchase = Purchase { cpu: [locklab, store, 1.0 / offered_rate], ..purchase };
         let cores = |count: u8| (1_u64 << count) - 1;
         let site = |stores: u8| Site {
-            servers: TEN.into(),
-            cores: [cores(TEN), cores(stores) << TEN, 1 << 63],
+            servers: FORECAST_SERVERS.into(),
+            cores: [cores(FORECAST_SERVERS), cores(stores) << FORECAST_SERVERS, 1 << 63],
             buyers: f64::INFINITY,
             away: NETWORK,
         };
         let is_alone = (it.row.backend, it.row.store) == (Backend::Redis, Store::Redis);
-        let clusters = [3, TEN].map(|nodes| match is_alone {
+        let clusters = [3, FORECAST_SERVERS].map(|nodes| match is_alone {
             true => forecast(&purchase.uncontended_limit(&site(nodes)), many, offered_rate),
             false => "–".to_owned(),
         });

@@ -151,7 +151,7 @@ impl Workload {
     async fn run(&self, duration: Duration, cool_down: Duration) -> Result<Sample, Cause> {
         let cpu = || proc::cpu(self.server).ok_or("the server's CPU time is unknown");
         let run = async {
-            let mut clients = ClientGroup::cycling(self.address, &self.paths).await?;
+            let mut clients = ClientGroup::connect_round_robin(self.address, &self.paths).await?;
             let before = cpu()?;
             let began = Instant::now();
             let stats = clients.run_for(duration).await?;

@@ -50,7 +50,7 @@ struct Shop {
 }
 
 #[derive(Deserialize)]
-struct Wanted {
+struct PurchaseParams {
     product: String,
     #[serde(default)]
     lock: String,
@@ -63,7 +63,10 @@ impl Shop {
         self.postgres.as_ref().ok_or("this strategy needs POSTGRES_URL as the second argument")
     }
 
-    async fn reset(&self, Wanted { product, lock, stock }: &Wanted) -> Result<Value, Failure> {
+    async fn reset(
+        &self,
+        PurchaseParams { product, lock, stock }: &PurchaseParams,
+    ) -> Result<Value, Failure> {
         if lock.starts_with("postgres") {
             return self.postgres()?.reset(product, *stock).await;
         }
@@ -75,7 +78,10 @@ impl Shop {
         Ok(json!({ "stock": stock }))
     }
 
-    async fn buy(&self, Wanted { product, lock, .. }: &Wanted) -> Result<Value, Failure> {
+    async fn buy(
+        &self,
+        PurchaseParams { product, lock, .. }: &PurchaseParams,
+    ) -> Result<Value, Failure> {
         if lock.starts_with("postgres") {
             // Boxed, or its large future would add to the cost of the Redis strategies.
             return Box::pin(self.postgres()?.buy(product, lock)).await;
@@ -127,9 +133,12 @@ async fn main() -> Result<(), Failure> {
         take: Script::new(TAKE),
         postgres,
     });
-    let buy = async |shop: State<Arc<Shop>>, wanted: Query<Wanted>| reply(shop.buy(&wanted).await);
-    let reset =
-        async |shop: State<Arc<Shop>>, wanted: Query<Wanted>| reply(shop.reset(&wanted).await);
+    let buy = async |shop: State<Arc<Shop>>, wanted: Query<PurchaseParams>| {
+        reply(shop.buy(&wanted).await)
+    };
+    let reset = async |shop: State<Arc<Shop>>, wanted: Query<PurchaseParams>| {
+        reply(shop.reset(&wanted).await)
+    };
     let router = Router::new().route("/purchase", get(buy).post(buy)).route("/reset", get(reset));
     let listener = tokio::net::TcpListener::bind("127.0.0.1:0").await?;
     println!("http://{}", listener.local_addr()?);
