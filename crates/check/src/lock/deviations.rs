@@ -51,9 +51,9 @@ pub(crate) enum Action {
     /// The worker is killed, and later every lease expires.
     Crash,
     /// The worker's work lasts until it has renewed its lease.
-    WorkLong,
+    WorkUntilRenewal,
     /// No other worker runs until this one gets the lock or gives up.
-    Outwait,
+    AwaitAcquireResult,
     /// A fault of this command only.
     Deliver(Delivery),
     /// The reply to this setup command, such as `SELECT`, arrives after the worker's timeout.
@@ -61,32 +61,35 @@ pub(crate) enum Action {
     /// From now on, the worker's connections are refused.
     Refuse,
     /// From now on, the worker gets no reply.
-    Silence,
+    Blackhole,
     /// From now on, the worker gets `-LOADING`.
     Loading,
 }
 
 impl Action {
     /// Whether a worker may take all of `--patience` to react to it.
-    pub(crate) fn needs_patience(self) -> bool {
+    pub(crate) fn may_block_until_timeout(self) -> bool {
         matches!(
             self,
-            Self::Outwait
+            Self::AwaitAcquireResult
                 | Self::Deliver(Delivery::DelayReply)
                 | Self::DelaySetupReply(_)
                 | Self::Refuse
-                | Self::Silence
+                | Self::Blackhole
                 | Self::Loading
         )
     }
 
     /// Whether it is more than an order or a pace that healthy workers may have.
     fn is_fault(self) -> bool {
-        !matches!(self, Self::WorkLong | Self::Outwait)
+        !matches!(self, Self::WorkUntilRenewal | Self::AwaitAcquireResult)
     }
 
     pub(crate) fn is_redis_fault(self) -> bool {
-        !matches!(self, Self::Expire | Self::Crash | Self::WorkLong | Self::Outwait)
+        !matches!(
+            self,
+            Self::Expire | Self::Crash | Self::WorkUntilRenewal | Self::AwaitAcquireResult
+        )
     }
 }
 
@@ -113,8 +116,8 @@ pub(crate) struct Plan {
 }
 
 impl Plan {
-    pub(crate) fn needs_patience(&self) -> bool {
-        self.schedule.actions().any(|action| action.needs_patience())
+    pub(crate) fn may_block_until_timeout(&self) -> bool {
+        self.schedule.actions().any(|action| action.may_block_until_timeout())
     }
 
     /// How many crashes, expiries and Redis faults it injects.
@@ -145,7 +148,7 @@ pub(crate) struct StepFacts {
     pub mutates: bool,
     pub is_lock_command: bool,
     /// Whether a timer sent it while the worker was kept waiting. Another run may not have it.
-    pub is_incidental: bool,
+    pub is_timer_driven: bool,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -204,14 +207,14 @@ pub(crate) fn prerequisites() -> Vec<Candidate> {
 }
 
 /// The start states that need no discovered step.
-pub(crate) fn further_starts(setup_commands: usize, holders: u8) -> Vec<Candidate> {
+pub(crate) fn extra_start_states(setup_commands: usize, holders: u8) -> Vec<Candidate> {
     let inject = |actor, label, action| before(actor, label, Change::Inject(action));
     let starts = [
-        (Trial::Held, 1, vec![held(), inject(1, Label::Start, Action::Outwait)]),
+        (Trial::Held, 1, vec![held(), inject(1, Label::Start, Action::AwaitAcquireResult)]),
         (Trial::Down, 1, vec![held(), inject(1, Label::Start, Action::Refuse)]),
         (Trial::Crash, 1, vec![inject(0, Label::Work, Action::Crash)]),
         (Trial::Handover, 2, vec![inject(0, Label::Work, Action::Crash)]),
-        (Trial::LateRenewal, 1, vec![inject(0, Label::Read, Action::WorkLong)]),
+        (Trial::LateRenewal, 1, vec![inject(0, Label::Read, Action::WorkUntilRenewal)]),
     ];
     let delays = (0..setup_commands.min(SETUP_COMMANDS_MAX)).map(|number| {
         (Trial::Down, 1, vec![held(), inject(1, Label::Start, Action::DelaySetupReply(number))])
@@ -287,8 +290,9 @@ pub(crate) fn branches(
             continue;
         }
         let progress = &mut workers[step.actor];
-        let point = Point { plan, trace, index, label: &step.label, facts, progress, is_run_once };
-        if facts.is_incidental {
+        let point =
+            BranchPoint { plan, trace, index, label: &step.label, facts, progress, is_run_once };
+        if facts.is_timer_driven {
             continue;
         }
         if step.occurrence < OCCURRENCES_MAX {
@@ -313,7 +317,7 @@ pub(crate) fn branches(
 }
 
 /// A step of a run, at which other schedules can deviate.
-struct Point<'a> {
+struct BranchPoint<'a> {
     plan: &'a Plan,
     trace: &'a Trace<Label>,
     index: usize,
@@ -323,7 +327,7 @@ struct Point<'a> {
     is_run_once: bool,
 }
 
-impl Point<'_> {
+impl BranchPoint<'_> {
     fn earlier_actions(&self) -> Vec<Action> {
         self.plan.schedule.branch(self.trace, self.index, Vec::new()).actions().copied().collect()
     }
@@ -366,11 +370,11 @@ impl Point<'_> {
                 && !self
                     .earlier_actions()
                     .iter()
-                    .any(|it| it.needs_patience() || it.is_redis_fault())
+                    .any(|it| it.may_block_until_timeout() || it.is_redis_fault())
             {
                 let oom = Action::Deliver(Delivery::Reject(OOM));
                 let late = Action::Deliver(Delivery::DelayReply);
-                faults.extend([oom, late, Action::Refuse, Action::Silence, Action::Loading]);
+                faults.extend([oom, late, Action::Refuse, Action::Blackhole, Action::Loading]);
             }
         }
         moves.extend(faults.into_iter().map(Move::Inject));
@@ -412,7 +416,7 @@ impl Point<'_> {
             };
             candidates.push(candidate(RANK_NEW_STEP, goal, item.clone()));
         }
-        if !item.needs_patience() {
+        if !item.may_block_until_timeout() {
             let path = self.progress.path.clone();
             let is_after_expiry = self.facts.is_after_expiry && !is_fault;
             let goal = Goal::Path { action, label, path, is_held, is_after_expiry };

@@ -47,7 +47,7 @@ impl From<Finding> for Outcome {
 /// left out.
 fn command_log(worker: &History, until: Instant) -> Vec<(Instant, String)> {
     let is_shown =
-        |step: &&Step| step.delivery.is_some() && !step.lacked_script() && step.finished() <= until;
+        |step: &&Step| step.delivery.is_some() && !step.got_noscript() && step.finished() <= until;
     let steps: Vec<&Step> = worker.steps.iter().filter(is_shown).collect();
     let omitted = COMMANDS_MAX / 2..steps.len().saturating_sub(COMMANDS_MAX / 2);
     let mut log = Vec::new();

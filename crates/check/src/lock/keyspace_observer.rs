@@ -202,7 +202,8 @@ impl Keyspace {
             let expires_at = (pinned_expiry >= 0).then_some(pinned_expiry);
             let content = String::from_utf8_lossy(&content).into_owned();
             self.has_timestamps |= timestamps::may_contain(&content);
-            self.has_whole_seconds |= timestamps::find(&content).iter().any(|it| it.is_coarse);
+            self.has_whole_seconds |=
+                timestamps::find(&content).iter().any(|it| it.has_second_resolution);
             self.keys.insert(id, Key { kind, digest, content, ttl, ttl_set_at, expires_at });
         }
         let deleted = before.into_iter().filter(|(_, key)| is_live(key));

@@ -62,14 +62,14 @@ pub(crate) async fn lost_reply(case: &mut Case<'_>, fault: Fault) -> Measured<Fi
         first.within(case.args.patience, |it| it.entered.is_some() || it.has_ended()).await?;
     }
     if first.get(|it| it.entered.is_some()) {
-        return Ok(Verdict::Recovers.because("the worker still gets the lock"));
+        return Ok(Verdict::Recovers.with_detail("the worker still gets the lock"));
     }
     let ttl = case.lock_ttl().await?;
-    if case.worker(Fault::None).await?.contends(case.profile).await? {
-        return Ok(Verdict::Released.because("the worker gives up and leaves no key"));
+    if case.worker(Fault::None).await?.try_enter(case.profile).await? {
+        return Ok(Verdict::Released.with_detail("the worker gives up and leaves no key"));
     }
     let wait = ttl.map_or("and has no TTL".to_owned(), |it| format!("for {}", seconds(it)));
-    let finding = Verdict::Orphaned.because(format!("a key without a holder stays {wait}"));
+    let finding = Verdict::Orphaned.with_detail(format!("a key without a holder stays {wait}"));
     Ok(Finding { blocks_for: ttl.or(Some(Duration::MAX)), ..finding })
 }
 
@@ -83,10 +83,13 @@ pub(crate) async fn run(case: &mut Case<'_>, trial: Trial) -> Measured<Finding> 
         _ => Fault::None,
     };
     let holder = case.worker(fault).await?;
-    if trial == Trial::Failover && profile.needs_replica && declines(&holder, profile).await? {
-        return Ok(Verdict::Holds.because("it does not enter unless a replica has the lock"));
+    if trial == Trial::Failover
+        && profile.needs_replica
+        && rejects_unreplicated_lock(&holder, profile).await?
+    {
+        return Ok(Verdict::Holds.with_detail("it does not enter unless a replica has the lock"));
     }
-    holder.enters().await?;
+    holder.await_entry().await?;
     inject(case, trial, &holder, standby).await?;
     let injected = Instant::now();
 
@@ -94,22 +97,24 @@ pub(crate) async fn run(case: &mut Case<'_>, trial: Trial) -> Measured<Finding> 
         await_expiry(case, trial, &holder).await?;
     }
     if trial == Trial::Blip && holder.get(|it| it.injected.is_none()) {
-        return Ok(Verdict::NotApplicable.because("it does not renew its lease"));
+        return Ok(Verdict::NotApplicable.with_detail("it does not renew its lease"));
     }
     let contender = contender(case, injected).await?;
     check_fault(profile, trial, &holder, injected)?;
     let Some(contender) = contender else {
         let time = seconds(profile.awaitable_ttl()?.mul_f64(LEASES));
-        return Ok(Verdict::Holds.because(format!("a contender was still excluded after {time}")));
+        return Ok(
+            Verdict::Holds.with_detail(format!("a contender was still excluded after {time}"))
+        );
     };
-    contender.completes().await?;
+    contender.run_to_completion().await?;
     let decided = resume(trial, &holder).await?;
 
     // The protected store has now seen: holder reads, contender reads and writes, holder writes.
     let has_written = holder.get(|it| it.wrote.is_some());
     Ok(match holder.get(|it| it.token).zip(contender.get(|it| it.token)) {
         Some((stale, new)) if new < stale => Verdict::TokenReset
-            .because(format!("the new holder's token {new} is below {stale}, and is rejected")),
+            .with_detail(format!("the new holder's token {new} is below {stale}, and is rejected")),
         _ if !has_written => {
             if loses_data(trial) && !profile.is_valid_at(decided - renewed(profile, &holder)) {
                 return inconclusive(
@@ -117,12 +122,14 @@ pub(crate) async fn run(case: &mut Case<'_>, trial: Trial) -> Measured<Finding> 
                      TTL",
                 );
             }
-            Verdict::Detected.because("the stale holder skipped its write")
+            Verdict::Detected.with_detail("the stale holder skipped its write")
         }
         Some((stale, new)) if stale < new => Verdict::Fenced
-            .because(format!("the stale token {stale} is below {new}, and is rejected")),
-        Some((token, _)) => Verdict::LostUpdate.because(format!("both holders had token {token}")),
-        None => Verdict::LostUpdate.because("the stale holder overwrote the new one"),
+            .with_detail(format!("the stale token {stale} is below {new}, and is rejected")),
+        Some((token, _)) => {
+            Verdict::LostUpdate.with_detail(format!("both holders had token {token}"))
+        }
+        None => Verdict::LostUpdate.with_detail("the stale holder overwrote the new one"),
     })
 }
 
@@ -133,7 +140,7 @@ async fn standby(case: &mut Case<'_>, trial: Trial) -> Measured<Option<Deploymen
     }
     // Advances the fencing counter, so that a reset shows.
     if case.profile.has_token && !case.args.once {
-        case.worker(Fault::None).await?.completes().await?;
+        case.worker(Fault::None).await?.run_to_completion().await?;
     }
     match trial {
         Trial::Restart => case.empty_standby().await.map(Some),
@@ -142,7 +149,7 @@ async fn standby(case: &mut Case<'_>, trial: Trial) -> Measured<Option<Deploymen
 }
 
 /// Whether a worker stays out because no replica acknowledges its `WAIT`.
-async fn declines(worker: &Worker, profile: &Profile) -> Measured<bool> {
+async fn rejects_unreplicated_lock(worker: &Worker, profile: &Profile) -> Measured<bool> {
     worker.until("send WAIT", |it| it.steps.iter().any(|step| step.name == "WAIT")).await?;
     match worker.attempt(profile).await {
         Ok(attempt) => Ok(attempt != Attempt::Entered),
@@ -216,7 +223,7 @@ async fn contender(case: &mut Case<'_>, injected: Instant) -> Measured<Option<Rc
     loop {
         let started = Instant::now();
         let contender = case.worker(Fault::None).await?;
-        if contender.contends(case.profile).await? {
+        if contender.try_enter(case.profile).await? {
             return Ok(Some(contender));
         }
         let end = injected + case.profile.awaitable_ttl()?.mul_f64(LEASES);

@@ -48,9 +48,9 @@ pub(crate) struct Profile {
     /// Whether the lock stores a clock reading.
     pub has_timestamps: bool,
     /// Whether that counts whole seconds, so that a lease may be a second shorter or longer.
-    pub is_coarse: bool,
+    pub has_second_resolution: bool,
     /// Whether only real time ends a lease, and not the deletion of the keys that have a TTL.
-    pub ends_by_clock: bool,
+    pub expires_by_wall_clock: bool,
     /// Whether the TTL of `keys` is the lease, and not a longer time for cleaning up.
     pub is_ttl_the_lease: bool,
     /// Whether the worker passes a fencing token.
@@ -88,11 +88,11 @@ impl Profile {
     }
 
     /// Whether a worker's acquire has so far gone as it does without contention.
-    pub(crate) fn is_winning(&self, steps: &[Step]) -> bool {
+    pub(crate) fn matches_uncontended_acquire(&self, steps: &[Step]) -> bool {
         let is_counted = |step: &&Step| {
             step.phase == Phase::Acquire
                 && step.delivery.is_some()
-                && !step.lacked_script()
+                && !step.got_noscript()
                 && self.is_lock_command(step)
         };
         let mut expected = self.acquire.iter().filter(is_counted);
@@ -159,7 +159,7 @@ impl Profile {
 
     /// The error of the lock's clock readings.
     pub(crate) fn clock_error(&self) -> Duration {
-        Duration::from_secs(self.is_coarse.into())
+        Duration::from_secs(self.has_second_resolution.into())
     }
 
     /// The lease duration, for a case that has to wait for it.

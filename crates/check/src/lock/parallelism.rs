@@ -31,7 +31,7 @@ pub(crate) struct Jobs(Option<u8>);
 impl Jobs {
     /// The number of parallel schedules for a worker that needs `cost` of CPU time per run.
     pub(crate) fn for_cost(self, cost: Duration) -> u8 {
-        self.0.unwrap_or_else(|| affordable(cores(), cost))
+        self.0.unwrap_or_else(|| jobs_for_cpu_budget(cores(), cost))
     }
 }
 
@@ -61,7 +61,7 @@ pub(crate) fn cores() -> usize {
     thread::available_parallelism().map_or(1, usize::from)
 }
 
-fn affordable(cores: usize, cost: Duration) -> u8 {
+fn jobs_for_cpu_budget(cores: usize, cost: Duration) -> u8 {
     let jobs = cores as u128 * WAIT_PER_WORKER.as_millis() / cost.as_millis().max(1);
     u8::try_from(jobs).unwrap_or(JOBS_MAX).clamp(JOBS_MIN, JOBS_MAX)
 }
@@ -75,7 +75,7 @@ mod tests {
         for (cores, cost_ms, jobs) in
             [(2, 0, 16), (2, 100, 16), (2, 400, 7), (8, 400, 16), (1, 2_000, 4)]
         {
-            assert_eq!(affordable(cores, Duration::from_millis(cost_ms)), jobs);
+            assert_eq!(jobs_for_cpu_budget(cores, Duration::from_millis(cost_ms)), jobs);
         }
     }
 

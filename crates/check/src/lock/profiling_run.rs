@@ -42,7 +42,7 @@ pub(crate) async fn measure(
         tries += 1;
         let context = Context::new(args, &setup, progress);
         let mut case = Case::start(&context, true).await?;
-        let measured = run_alone(&mut case).await;
+        let measured = profile_uncontended(&mut case).await;
         let version = version(&case).await;
         let Some(worker) = case.workers.pop() else { return Ok((measured?, version)) };
         drop(case);
@@ -161,7 +161,7 @@ fn sends_wait(history: &History) -> bool {
     history.steps.iter().any(|step| step.name == "WAIT")
 }
 
-async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
+async fn profile_uncontended(case: &mut Case<'_>) -> Measured<Profile> {
     let worker = case.worker(Fault::None).await?;
     let lacks_replica = |it: &History| sends_wait(it) && !case.profile.needs_replica;
     worker.until("call $LOCKLAB/read", |it| it.entered.is_some() || lacks_replica(it)).await?;
@@ -171,7 +171,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
     let held = keys(case).await?;
     let process_ids = worker.process.ids();
     let cost = worker.cost();
-    let completed = worker.completes().await;
+    let completed = worker.run_to_completion().await;
     if worker.get(|it| it.steps.is_empty() && it.violation.is_none()) {
         return inconclusive(
             "the worker entered its critical section without sending a command to REDIS_URL. The \
@@ -227,8 +227,8 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
     let is_named = history.steps.iter().any(|step| step.was_executed() && step.mentions(&keys));
     let is_stable =
         case.profile.keys.is_empty() || keys.iter().all(|key| case.profile.keys.contains(key));
-    let is_coarse = times.iter().any(|time| time.is_coarse);
-    let needs_clock = case.args.ttl.or(deadline).is_some() || is_coarse;
+    let has_second_resolution = times.iter().any(|time| time.has_second_resolution);
+    let needs_clock = case.args.ttl.or(deadline).is_some() || has_second_resolution;
     Ok(Profile {
         named_keys: if is_named && is_stable { keys.clone() } else { Vec::new() },
         stable_keys: held.keys().filter(|_| is_stable).cloned().collect(),
@@ -237,7 +237,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
         expires: key_ttl.is_some(),
         needs_replica: case.profile.needs_replica,
         has_timestamps: !times.is_empty(),
-        ends_by_clock: needs_clock && ttl.is_some_and(|ttl| ttl <= TTL_MAX),
+        expires_by_wall_clock: needs_clock && ttl.is_some_and(|ttl| ttl <= TTL_MAX),
         setup_commands: history.setup_commands,
         is_ttl_the_lease: key_ttl == ttl,
         has_token: history.token.is_some(),
@@ -246,7 +246,7 @@ async fn run_alone(case: &mut Case<'_>) -> Measured<Profile> {
         keys,
         ttl,
         lease,
-        is_coarse,
+        has_second_resolution,
         cost,
     })
 }
@@ -278,7 +278,9 @@ fn warnings(
     }
     let is_current_second = |key: &&Key| {
         key.content.parse::<u64>().is_ok()
-            && timestamps::find(&key.content).iter().any(|it| it.is_coarse && it.offset <= 0.0)
+            && timestamps::find(&key.content)
+                .iter()
+                .any(|it| it.has_second_resolution && it.offset <= 0.0)
     };
     if values.iter().any(is_current_second) && args.ttl.is_none() && !args.once {
         warnings.push(

@@ -71,7 +71,9 @@ pub(crate) async fn after_release(
     }
     let name = refused.name();
     let is_contended = case.histories().iter().any(|it| {
-        it.name != name && !case.profile.is_winning(&it.steps) && it.steps.iter().any(Step::mutates)
+        it.name != name
+            && !case.profile.matches_uncontended_acquire(&it.steps)
+            && it.steps.iter().any(Step::mutates)
     });
     let has_released = holders.iter().any(|it| it.steps_in(Phase::Release).next().is_some());
     let mut release_steps = holders.iter().flat_map(|it| it.steps_in(Phase::Release));

@@ -116,7 +116,7 @@ impl<'a> Record<'a> {
             if group.len() <= self.holders_max {
                 continue;
             }
-            if !self.may_have_lapsed(&group) {
+            if !self.may_have_expired(&group) {
                 return Ok(Some(self.overlap(&sections, &group).with(Harm::Overlap)));
             }
             is_doubtful = true;
@@ -182,7 +182,7 @@ impl<'a> Record<'a> {
 
     /// Whether the overlap of these sections is explained by a lease that ended in real time.
     /// Pinning cannot prevent that if the expiry is in a value, or if waiters measure the time.
-    fn may_have_lapsed(&self, group: &[&Section<'_>]) -> bool {
+    fn may_have_expired(&self, group: &[&Section<'_>]) -> bool {
         let Some(last) = group.iter().max_by_key(|section| section.granted()) else { return false };
         if group.iter().any(|section| section.grant.is_none()) && !self.uses_clock()
             || last.grant.is_none()
@@ -210,7 +210,7 @@ impl<'a> Record<'a> {
                 return false;
             }
             let since = match self.uses_clock() {
-                true => clock_read_by(holder),
+                true => earliest_clock_read(holder),
                 false => last
                     .worker
                     .steps
@@ -288,7 +288,7 @@ impl<'a> Record<'a> {
         // A lease that ends by the clock stays in Redis, and its holder may remove it until a
         // takeover.
         let expiry = self.expiries.iter().copied().rfind(|expiry| *expiry < at);
-        let lost = if self.profile.ends_by_clock { Some(first.granted()) } else { expiry };
+        let lost = if self.profile.expires_by_wall_clock { Some(first.granted()) } else { expiry };
         let late = sections.iter().filter(|section| section.is_stale_at(at)).find_map(|stale| {
             let mut steps = stale.worker.steps.iter().filter(|step| step.phase != Phase::Acquire);
             let is_late = |step: &&Step| Some(step.finished()) > lost && step.finished() < at;
@@ -302,7 +302,7 @@ impl<'a> Record<'a> {
         if let Some((worker, step)) = releases.next().filter(|_| expiry.is_none())
             && self.holders_max > 1
             && self.plan.faults() == 0
-            && self.profile.is_winning(&intruder.worker.steps)
+            && self.profile.matches_uncontended_acquire(&intruder.worker.steps)
             && intruder.worker.steps.first().is_some_and(|it| it.finished() > step.finished())
             && self.plan.trial == Trial::Handover
         {
@@ -403,7 +403,7 @@ impl<'a> Record<'a> {
         let has_waiter = self
             .workers
             .iter()
-            .any(|it| it.entered.is_some() && !self.profile.is_winning(&it.steps));
+            .any(|it| it.entered.is_some() && !self.profile.matches_uncontended_acquire(&it.steps));
         match self.plan.trial {
             _ if self.plan.schedule.actions().any(|it| it.is_redis_fault()) => Trial::Down,
             Trial::Held if self.is_after_release() => Trial::Handover,
@@ -429,7 +429,7 @@ impl<'a> Record<'a> {
                 "Treat a timeout as a failed acquire, and close the connection, so that the late \
                  reply is not taken for the next one.",
             ),
-            (Some(Action::Silence), _) => {
+            (Some(Action::Blackhole), _) => {
                 ("After a timeout, ", "Treat a timeout as a failed acquire.")
             }
             (Some(Action::Loading | Action::Deliver(Delivery::Reject(_))), _) => (
@@ -444,7 +444,7 @@ impl<'a> Record<'a> {
             (None, Trial::Handover) => ("When the lock changed hands, ", Trial::Handover.fix()),
             (None, Trial::Race) => ("With two acquires interleaved, ", Trial::Race.fix()),
             (None, Trial::EarlyRelease) => ("Just before a write, ", Trial::EarlyRelease.fix()),
-            (None, _) if self.plan.needs_patience() => (
+            (None, _) if self.plan.may_block_until_timeout() => (
                 "When it stopped waiting, ",
                 "When the wait times out, fail. Do not take the key or work without it.",
             ),
@@ -511,9 +511,9 @@ impl<'a> Record<'a> {
         let is_in_vain = holder
             .worker
             .steps_in(Phase::Release)
-            .all(|it| it.effect(keys).is_none() && (it.was_executed() || it.lacked_script()));
+            .all(|it| it.effect(keys).is_none() && (it.was_executed() || it.got_noscript()));
         let is_loser = contender.entered.is_none() && step.reply_kind() == ReplyKind::Effective;
-        let is_in_time = self.profile.is_valid_at(release.finished() - clock_read_by(holder));
+        let is_in_time = self.profile.is_valid_at(release.finished() - earliest_clock_read(holder));
         (step.stores(keys) && is_loser && is_in_vain && is_in_time).then(|| {
             let detail = format!("{cause}, so that its release freed nothing");
             let fix = "Compare and replace the value in one Lua script, so that a failed \
@@ -559,7 +559,7 @@ fn has_lost_key(worker: &History, expiry: Instant, entered: Instant) -> bool {
 }
 
 /// The earliest time at which a holder can have read the clock for its lease.
-fn clock_read_by(holder: &Section<'_>) -> Instant {
+fn earliest_clock_read(holder: &Section<'_>) -> Instant {
     let earlier_try = holder.grant.and_then(|grant| {
         let mut earlier = holder.worker.steps.iter().filter(|step| step.finished() < grant.arrived);
         earlier.rfind(|step| step.label == grant.label && step.was_executed())

@@ -37,9 +37,9 @@ pub(crate) struct Decision {
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct Clock {
     /// It counts whole seconds.
-    pub is_coarse: bool,
+    pub has_second_resolution: bool,
     /// A client's reading arrives after later ones, so that the same time may pass twice.
-    pub goes_back: bool,
+    pub is_non_monotonic: bool,
 }
 
 /// The calls that were admitted in a span of time.
@@ -109,14 +109,14 @@ impl Rate {
         let until = until + ROUNDING;
         let calls = f64::from(self.calls);
         let window = self.window.as_secs_f64();
-        let ticks = if clock.is_coarse { until.floor() - since.floor() } else { 0.0 };
+        let ticks = if clock.has_second_resolution { until.floor() - since.floor() } else { 0.0 };
         let elapsed = ticks.max(until - since);
-        let passes = if clock.goes_back { 3.0 } else { 1.0 };
+        let passes = if clock.is_non_monotonic { 3.0 } else { 1.0 };
         let refilled = calls + (passes * elapsed * calls / window).floor();
 
         // A fixed window begins at a multiple of its length, or with a call.
         let aligned = (until / window).floor() - (since / window).floor();
-        let error = f64::from(u8::from(clock.is_coarse));
+        let error = f64::from(u8::from(clock.has_second_resolution));
         let may_end_here = |call: &Decision| {
             let windows = ((since - call.until - error) / window).ceil().max(1.0);
             call.since - error + windows * window <= until
@@ -151,7 +151,7 @@ mod tests {
             let mut now: f64 = 1_000.0 + rng.random_range(0.0..2.0);
             let decide = |_| {
                 now += if rng.random_bool(0.25) { rng.random_range(0.0..5.0) } else { 0.01 };
-                let reading = if clock.is_coarse { now.floor() } else { now };
+                let reading = if clock.has_second_resolution { now.floor() } else { now };
                 Decision { since: now, until: now, is_admitted: admits(reading) }
             };
             let decisions: Vec<Decision> = (0..30).map(decide).collect();
@@ -196,8 +196,8 @@ mod tests {
 
     #[test]
     fn correct_algorithms_stay_within_the_bound() {
-        for is_coarse in [false, true] {
-            let clock = Clock { is_coarse, ..Clock::default() };
+        for has_second_resolution in [false, true] {
+            let clock = Clock { has_second_resolution, ..Clock::default() };
             assert!(!is_accused(clock, || fixed_window(3, 2.0, true)));
             assert!(!is_accused(clock, || fixed_window(3, 2.0, false)));
             assert!(!is_accused(clock, || sliding_log(3)));

@@ -82,10 +82,10 @@ async fn measure(
     let mut case = Case::start(&context, false).await?;
     let worker = case.worker(Fault::None).await?;
     let measured = async {
-        worker.enters().await?;
+        worker.await_entry().await?;
         let cost = worker.cost();
         worker.finish_work();
-        worker.exits().await?;
+        worker.await_exit().await?;
         let history = worker.get(Clone::clone);
         let steps = |is_acquire: bool| {
             let steps =
@@ -122,7 +122,7 @@ async fn run(
 ) -> Measured<Observation> {
     let is_repeated = Cell::new(false);
     let once = async || Box::pin(schedule.run(context, limiter, is_repeated.replace(true))).await;
-    context.conclusively(schedule.trial(), once).await
+    context.retry_if_inconclusive(schedule.trial(), once).await
 }
 
 /// Keeps the first mistake of each trial that happens again.

@@ -150,7 +150,7 @@ impl<'a> Relay<'a> {
         loop {
             tokio::select! {
                 push = relay.link.server.next(resp::reply) => {
-                    relay.pass_partition().await?;
+                    relay.await_partition_heal().await?;
                     relay.link.client.send(&push?.bytes).await;
                 }
                 command = relay.link.client.next(resp::command) => relay.forward(&command?).await?,
@@ -160,7 +160,7 @@ impl<'a> Relay<'a> {
 
     /// Waits while the worker is partitioned. A delayed command is delivered afterwards even if its
     /// sender has given up, as a delayed packet is.
-    async fn pass_partition(&mut self) -> Result<(), Closed> {
+    async fn await_partition_heal(&mut self) -> Result<(), Closed> {
         let mut changes = self.history.subscribe();
         while changes.borrow_and_update().fault == Fault::Partition {
             tokio::select! {
@@ -185,13 +185,13 @@ impl<'a> Relay<'a> {
             it.probed_for = command.probes_for().or(it.probed_for);
         });
         if is_subscription {
-            self.pass_partition().await?;
+            self.await_partition_heal().await?;
             self.link.subscribe(&frame.bytes).await;
             return Ok(());
         }
         let is_client_command = command.name == "CLIENT";
         let Some(command) = self.link.step(command) else {
-            self.pass_partition().await?;
+            self.await_partition_heal().await?;
             let reply = self.link.exchange(&frame.bytes, false).await?;
             let is_setup = !self.link.in_transaction();
             let mut is_delayed = false;
@@ -204,7 +204,7 @@ impl<'a> Relay<'a> {
                 }
             });
             if is_delayed {
-                self.outlast_timeout().await?;
+                self.await_client_timeout().await?;
             }
             self.link.client.send(&reply.bytes).await;
             return Ok(());
@@ -223,7 +223,7 @@ impl<'a> Relay<'a> {
             time::sleep(THROTTLE).await;
         }
         self.history.subscribe().wait_for(|it| it.steps[index].delivery.is_some()).await.ok();
-        self.pass_partition().await?;
+        self.await_partition_heal().await?;
         let (step, fault) = {
             let history = self.history.borrow();
             (history.steps[index].clone(), history.fault)
@@ -240,15 +240,15 @@ impl<'a> Relay<'a> {
             return Err(Closed::Disconnected);
         }
         if step.delivery == Some(Delivery::DelayReply) {
-            self.outlast_timeout().await?;
+            self.await_client_timeout().await?;
         }
-        self.pass_partition().await?;
+        self.await_partition_heal().await?;
         self.link.client.send(&bytes).await;
         Ok(())
     }
 
     /// Waits until the worker sends more on this connection, or closes it.
-    async fn outlast_timeout(&mut self) -> Result<(), Closed> {
+    async fn await_client_timeout(&mut self) -> Result<(), Closed> {
         self.history.send_modify(|it| it.note('E', "the reply is delayed past its timeout"));
         if self.link.client.is_eof { Ok(()) } else { self.link.client.fill().await }
     }

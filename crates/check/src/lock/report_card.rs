@@ -64,12 +64,12 @@ impl ReportCard<'_> {
     }
 
     /// Whether a result counts toward the exit code.
-    fn is_binding(&self, trial: Trial, verdict: Verdict) -> bool {
+    fn affects_exit_code(&self, trial: Trial, verdict: Verdict) -> bool {
         !trial.is_limit() || verdict == Verdict::Fail || self.args.require.contains(&trial)
     }
 
     fn is_failure(&self, trial: Trial, verdict: Verdict) -> bool {
-        self.is_binding(trial, verdict)
+        self.affects_exit_code(trial, verdict)
             && !is_met(trial, verdict)
             && verdict != Verdict::NotMeasured
     }
@@ -83,7 +83,7 @@ impl ReportCard<'_> {
         mistakes.retain(|trial| !trial.is_limit());
         let unmet = self.trials(|it, got| got != Verdict::Fail && self.is_failure(it, got));
         let unknown =
-            self.trials(|it, got| got == Verdict::NotMeasured && self.is_binding(it, got));
+            self.trials(|it, got| got == Verdict::NotMeasured && self.affects_exit_code(it, got));
         let schedules = counted(self.search.schedules(), "schedule", "schedules");
         let mut answer = match mistakes.len() as u64 {
             0 if unknown.is_empty() => {
@@ -140,13 +140,13 @@ impl ReportCard<'_> {
     /// What the search did not see, to complete "No mistakes in 80 schedules".
     fn gaps(&self) -> String {
         let mut gaps = Vec::new();
-        if let count @ 1.. = self.search.left_out.len() {
+        if let count @ 1.. = self.search.over_budget.len() {
             gaps.push(format!("{count} more were left out (raise --budget)"));
         }
         if let count @ 1.. = self.search.missed() {
             gaps.push(format!("{count} more had no result"));
         }
-        if self.search.undecided.contains(&Action::Outwait) {
+        if self.search.timed_out_actions.contains(&Action::AwaitAcquireResult) {
             gaps.push(format!(
                 "a waiter was still waiting after {}, so what it does when it gives up was not \
                  seen (raise --patience)",
@@ -200,7 +200,7 @@ impl ReportCard<'_> {
                 format!(" It does not withstand {} or {last}.", others.join(", "))
             }
         };
-        if self.search.undecided.iter().any(|action| action.is_redis_fault()) {
+        if self.search.timed_out_actions.iter().any(|action| action.is_redis_fault()) {
             let patience = seconds(self.args.patience);
             text += &format!(
                 " Its client waits for Redis longer than {patience}, so its timeout was not \
@@ -256,7 +256,7 @@ impl ReportCard<'_> {
                 "recovered_after_ms": recovered_after.map(|time| time.as_millis() as u64),
                 "blocks_for_ms": blocks_for.map(|time| time.as_millis() as u64),
             }));
-            if !self.is_binding(trial, *verdict) {
+            if !self.affects_exit_code(trial, *verdict) {
                 continue;
             }
             let (claim, observed) = match trial.is_limit() {
@@ -275,7 +275,7 @@ impl ReportCard<'_> {
             }
         }
         if !self
-            .trials(|it, got| got == Verdict::NotMeasured && self.is_binding(it, got))
+            .trials(|it, got| got == Verdict::NotMeasured && self.affects_exit_code(it, got))
             .is_empty()
         {
             let steps = self
@@ -366,7 +366,7 @@ impl ReportCard<'_> {
         part.evidence.push(json!({
             "command": self.args.command_line(),
             "schedules": self.search.schedules(),
-            "schedules_left_out": self.search.left_out.len(),
+            "schedules_left_out": self.search.over_budget.len(),
             "schedules_without_result": self.search.missed(),
             "jobs": self.args.jobs.for_cost(self.profile.cost),
             "worker_cpu_ms": self.profile.cost.as_millis() as u64,
@@ -376,12 +376,12 @@ impl ReportCard<'_> {
     }
 
     fn coverage(&self) -> String {
-        let left_out = &self.search.left_out;
-        let new_steps = left_out.iter().filter(|(_, is_new_step)| *is_new_step).count();
+        let over_budget = &self.search.over_budget;
+        let new_steps = over_budget.iter().filter(|(_, is_new_step)| *is_new_step).count();
         let counts = [
             (self.search.missed() as usize, "had no result"),
             (new_steps, "at untested steps were left out"),
-            (left_out.len() - new_steps, "on longer paths to tested steps were left out"),
+            (over_budget.len() - new_steps, "on longer paths to tested steps were left out"),
             (self.retries.len(), "inconclusive runs were repeated"),
         ];
         let counts = counts
@@ -422,5 +422,5 @@ pub(crate) fn retries(retries: &[(String, String)]) -> Value {
 
 /// A mistake that the lock cannot make counts as passed. A required limit must be shown.
 fn is_met(trial: Trial, verdict: Verdict) -> bool {
-    verdict.withstands() || verdict == Verdict::NotApplicable && !trial.is_limit()
+    verdict.satisfies_require() || verdict == Verdict::NotApplicable && !trial.is_limit()
 }

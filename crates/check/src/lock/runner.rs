@@ -108,7 +108,7 @@ async fn check(
         };
         outcomes.insert(
             trial,
-            outcome.unwrap_or_else(|| Verdict::NotMeasured.because("interrupted").into()),
+            outcome.unwrap_or_else(|| Verdict::NotMeasured.with_detail("interrupted").into()),
         );
     }
     let card = ReportCard {
@@ -128,7 +128,7 @@ async fn check(
 fn with_reversed_tokens(trial: Trial, outcome: Outcome, results: &SearchResults) -> Outcome {
     match &results.reversed_tokens {
         Some(Run { reversed_tokens: Some((stale, new)), workers, .. })
-            if trial == Trial::Pause && outcome.finding.verdict.withstands() =>
+            if trial == Trial::Pause && outcome.finding.verdict.satisfies_require() =>
         {
             let detail = format!(
                 "a holder that paused while acquiring got token {stale}, above its successor's \
@@ -139,7 +139,7 @@ fn with_reversed_tokens(trial: Trial, outcome: Outcome, results: &SearchResults)
             let ended =
                 workers.iter().filter_map(|worker| worker.wrote).max().unwrap_or_else(Instant::now);
             Outcome {
-                finding: Finding { fix, ..Verdict::TokenReset.because(detail) },
+                finding: Finding { fix, ..Verdict::TokenReset.with_detail(detail) },
                 workers: workers.clone(),
                 ended,
             }
@@ -174,7 +174,7 @@ async fn limit(context: &Context<'_>, trial: Trial) -> Outcome {
         && !limit_trials::loses_data(trial)
         && let Err(Inconclusive(reason)) = context.profile.awaitable_ttl()
     {
-        return Verdict::NotMeasured.because(reason).into();
+        return Verdict::NotMeasured.with_detail(reason).into();
     }
     let faults = limit_trials::faults(trial, context.profile);
     let outcomes =
@@ -183,7 +183,7 @@ async fn limit(context: &Context<'_>, trial: Trial) -> Outcome {
         outcomes.into_iter().max_by_key(|it| (it.finding.verdict, it.finding.blocks_for))
     else {
         return Verdict::NotMeasured
-            .because("the worker sent no command that this fault applies to")
+            .with_detail("the worker sent no command that this fault applies to")
             .into();
     };
 
@@ -198,7 +198,7 @@ async fn limit(context: &Context<'_>, trial: Trial) -> Outcome {
         if verdicts != [verdict; 3] {
             let reason =
                 format!("three runs disagree ({})", verdicts.map(|it| it.to_string()).join(", "));
-            return Verdict::NotMeasured.because(reason).into();
+            return Verdict::NotMeasured.with_detail(reason).into();
         }
     }
     worst
@@ -217,6 +217,6 @@ async fn limit_case(context: &Context<'_>, trial: Trial, fault: Fault) -> Outcom
         }
         Ok(Outcome { finding, workers, ended: Instant::now() })
     };
-    let outcome = context.conclusively(trial, run).await;
-    outcome.unwrap_or_else(|Inconclusive(reason)| Verdict::NotMeasured.because(reason).into())
+    let outcome = context.retry_if_inconclusive(trial, run).await;
+    outcome.unwrap_or_else(|Inconclusive(reason)| Verdict::NotMeasured.with_detail(reason).into())
 }

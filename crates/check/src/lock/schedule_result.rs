@@ -21,14 +21,14 @@ pub(crate) struct Run {
     /// How many faults its schedule has.
     pub faults: usize,
     /// Whether it put the lock to the test that its trial names.
-    pub is_telling: bool,
+    pub exercised_trial: bool,
     pub has_renewal: bool,
     /// How long a crashed worker's keys block others.
     pub blocks_for: Option<Duration>,
     /// How long after a crash all permits were taken again, under traffic.
     pub recovered_after: Option<Duration>,
     /// The actions that a worker had not reacted to when `--patience` was over.
-    pub undecided: Vec<Action>,
+    pub timed_out_actions: Vec<Action>,
     pub has_stuck_waiter: bool,
     /// The fencing tokens of a stale holder and its successor, if the stale one is higher.
     pub reversed_tokens: Option<(u64, u64)>,

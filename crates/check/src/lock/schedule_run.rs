@@ -46,7 +46,7 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
     let mut system = ScheduledWorkers::start(case, &plan.schedule).await?;
     let trace = scheduler::run(&mut system, &plan.schedule).await?;
     let survivors = system.survivors().await?;
-    let ScheduledWorkers { facts, is_clean, undecided, .. } = system;
+    let ScheduledWorkers { facts, is_clean, timed_out_actions, .. } = system;
     let (has_timestamps, has_stalled) = {
         let keyspace = case.keyspace.lock().await;
         (keyspace.has_timestamps, keyspace.has_stalled)
@@ -66,8 +66,8 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
     };
     // These schedules wait on purpose, so a lease that ends by the clock is no surprise.
     let is_timed = plan.schedule.actions().any(|action| match action {
-        Action::Expire | Action::Crash => case.profile.ends_by_clock,
-        _ => action.needs_patience() || *action == Action::WorkLong,
+        Action::Expire | Action::Crash => case.profile.expires_by_wall_clock,
+        _ => action.may_block_until_timeout() || *action == Action::WorkUntilRenewal,
     });
     // A client with a timer gives up on a command that was held, although Redis then executes it.
     let has_timed_out = |it: &History| {
@@ -83,14 +83,14 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
             .or_else(|doubt| if is_timed { Ok(None) } else { Err(doubt) })?,
         steps: trace.steps.len(),
         faults: plan.faults(),
-        is_telling: match plan.trial {
+        exercised_trial: match plan.trial {
             Trial::Held => facts.iter().any(|it| it.holder.is_some() && it.reply.is_some()),
             Trial::Handover | Trial::LateRelease | Trial::LateRenewal => record.has_takeover(),
             _ => true,
         },
         has_renewal: workers.iter().any(has_renewal),
         reversed_tokens: record.reversed_tokens(),
-        undecided,
+        timed_out_actions,
         ..Run::default()
     };
     if run.violation.is_none() {
@@ -123,7 +123,7 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
         run.workers = case.histories();
     }
     // After a wait without a result, the run shows only what quicker runs show too.
-    if run.violation.is_none() && run.undecided.is_empty() {
+    if run.violation.is_none() && run.timed_out_actions.is_empty() {
         run.branches = deviations::branches(plan, &trace, &facts, case.args.once);
     }
     Ok(run)

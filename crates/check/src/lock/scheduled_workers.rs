@@ -59,7 +59,7 @@ struct Slot {
     /// Until when it runs alone, to show how it reacts to an action.
     patience: Option<(Action, Instant)>,
     /// Whether it outlasted that time, and cannot reach Redis.
-    is_cut_off: bool,
+    is_partitioned: bool,
     /// Until when its work lasts, unless it renews its lease before.
     works_until: Option<Instant>,
     extra_tries: usize,
@@ -72,7 +72,7 @@ struct Slot {
 
 impl Slot {
     /// Gives a stalled worker more time, so that a slow machine sees as much as a fast one.
-    fn make_up_for(&mut self, stall: Duration) {
+    fn compensate_stall(&mut self, stall: Duration) {
         let stall = stall.min(STALLS_MAX - self.stalled);
         self.stalled += stall;
         self.patience = self.patience.map(|(action, until)| (action, until + stall));
@@ -92,7 +92,7 @@ pub(crate) struct ScheduledWorkers<'a, 'c> {
     /// One per step of the trace.
     pub facts: Vec<StepFacts>,
     /// The actions that a worker had not reacted to when `--patience` was over.
-    pub undecided: Vec<Action>,
+    pub timed_out_actions: Vec<Action>,
 }
 
 impl<'a, 'c> ScheduledWorkers<'a, 'c> {
@@ -101,8 +101,10 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         case.fill_permits().await?;
         // A worker that is launched early reads its clock early.
         let is_timed = case.profile.has_timestamps
-            || case.profile.ends_by_clock
-            || schedule.actions().any(|it| it.needs_patience() || *it == Action::WorkLong);
+            || case.profile.expires_by_wall_clock
+            || schedule
+                .actions()
+                .any(|it| it.may_block_until_timeout() || *it == Action::WorkUntilRenewal);
         let mut slots = Vec::new();
         for _ in 0..schedule.all_actors() {
             let worker =
@@ -117,7 +119,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
             stepped_at: changed_at,
             is_clean: true,
             facts: Vec::new(),
-            undecided: Vec::new(),
+            timed_out_actions: Vec::new(),
         })
     }
 
@@ -189,7 +191,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         if history.phase() != Phase::Acquire || !(is_answered || last.is_blocking) {
             return (!self.is_clean).then_some(OTHER_SLEEP);
         }
-        (!self.case.profile.is_winning(&history.steps)).then_some(REFUSED_SLEEP)
+        (!self.case.profile.matches_uncontended_acquire(&history.steps)).then_some(REFUSED_SLEEP)
     }
 
     /// The state, if it is known by now.
@@ -199,7 +201,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         if slot.has_ended {
             return Some(State::Ended);
         }
-        if slot.is_cut_off {
+        if slot.is_partitioned {
             return Some(State::Waiting);
         }
         let now = Instant::now();
@@ -207,8 +209,8 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
             let slot = &mut self.slots[actor];
             slot.patience = None;
             if history.called_read.is_none() && history.exited.is_none() {
-                slot.is_cut_off = action.is_redis_fault();
-                self.undecided.push(action);
+                slot.is_partitioned = action.is_redis_fault();
+                self.timed_out_actions.push(action);
                 return Some(State::Waiting);
             }
         }
@@ -261,7 +263,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         } else if worker.process.is_asleep() {
             slot.asleep += SAMPLE_INTERVAL;
         } else {
-            slot.make_up_for(sampled_at.elapsed());
+            slot.compensate_stall(sampled_at.elapsed());
         }
         if slot.asleep >= 2 * SAMPLE_INTERVAL || slot.patience.is_some() && before.1 > 1 {
             self.case.yield_cpu();
@@ -295,7 +297,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         }
     }
 
-    fn circumstances(&self, actor: Actor) -> StepFacts {
+    fn step_facts(&self, actor: Actor) -> StepFacts {
         let last_expiry = self.case.expiries.last().copied();
         let others = self
             .slots
@@ -305,8 +307,10 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         let others: Vec<_> =
             others.filter_map(|(other, slot)| Some((other, slot.worker.as_ref()?))).collect();
         let holds = |it: &History| it.phase() == Phase::Work && it.entered > last_expiry;
-        let waits =
-            |it: &History| it.phase() == Phase::Acquire && !self.case.profile.is_winning(&it.steps);
+        let waits = |it: &History| {
+            it.phase() == Phase::Acquire
+                && !self.case.profile.matches_uncontended_acquire(&it.steps)
+        };
         StepFacts {
             holder: others.iter().find(|(_, worker)| worker.get(holds)).map(|(other, _)| *other),
             has_waiter: others.iter().any(|(_, worker)| worker.get(waits)),
@@ -318,7 +322,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
     /// Delivers a command, and adds its result to `facts`.
     async fn deliver(&mut self, actor: Actor, index: usize, facts: &mut StepFacts) -> Measured<()> {
         let worker = self.worker(actor)?;
-        facts.is_incidental = self.slots[actor].works_until.is_none()
+        facts.is_timer_driven = self.slots[actor].works_until.is_none()
             && worker.get(|it| self.case.profile.is_sent_by_timer(it, index));
         let delivery = self.slots[actor].delivery.take().unwrap_or(Delivery::Execute);
         worker.history.send_modify(|it| it.steps[index].delivery = Some(delivery));
@@ -350,7 +354,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
 
     /// Ends every lease, on behalf of the worker whose step comes next.
     async fn expire(&mut self, worker: &Worker) -> Measured<()> {
-        if self.case.profile.ends_by_clock {
+        if self.case.profile.expires_by_wall_clock {
             tokio::time::sleep(FREEZE_AFTER).await;
             self.freeze_held(Actor::MAX);
         }
@@ -390,7 +394,7 @@ impl System for ScheduledWorkers<'_, '_> {
     }
 
     async fn perform(&mut self, actor: Actor) -> Measured<()> {
-        let mut facts = self.circumstances(actor);
+        let mut facts = self.step_facts(actor);
         let now = Some(Instant::now());
         self.slots[actor].asleep = Duration::ZERO;
         match self.slots[actor].pending.take() {
@@ -421,7 +425,7 @@ impl System for ScheduledWorkers<'_, '_> {
     }
 
     async fn inject(&mut self, actor: Actor, action: &Action) -> Measured<()> {
-        self.is_clean &= matches!(action, Action::Outwait | Action::WorkLong);
+        self.is_clean &= matches!(action, Action::AwaitAcquireResult | Action::WorkUntilRenewal);
         if self.slots[actor].worker.is_none() {
             let fault = match *action {
                 Action::Refuse => Fault::Down,
@@ -432,7 +436,7 @@ impl System for ScheduledWorkers<'_, '_> {
         }
         let now = Instant::now();
         let timeout = self.case.args.patience;
-        if action.needs_patience() {
+        if action.may_block_until_timeout() {
             self.slots[actor].patience = Some((*action, now + timeout));
         }
         let worker = self.worker(actor)?;
@@ -440,8 +444,8 @@ impl System for ScheduledWorkers<'_, '_> {
             worker.history.send_modify(|it| it.inject(fault, 'E', description));
         };
         match *action {
-            Action::Outwait | Action::DelaySetupReply(_) => {}
-            Action::WorkLong => {
+            Action::AwaitAcquireResult | Action::DelaySetupReply(_) => {}
+            Action::WorkUntilRenewal => {
                 self.slots[actor].works_until = Some(now + self.case.profile.work_time(timeout));
             }
             Action::Expire => self.expire(&worker).await?,
@@ -461,7 +465,7 @@ impl System for ScheduledWorkers<'_, '_> {
                 }
             }
             Action::Refuse => inject(Fault::Down, "Redis refuses its connections"),
-            Action::Silence => inject(Fault::Partition, "Redis stops answering it"),
+            Action::Blackhole => inject(Fault::Partition, "Redis stops answering it"),
             Action::Loading => inject(Fault::Loading, "Redis answers only -LOADING"),
         }
         Ok(())
@@ -480,7 +484,7 @@ impl System for ScheduledWorkers<'_, '_> {
             let mut sleepers = Vec::new();
             for &actor in actors {
                 let worker = self.worker(actor)?;
-                if self.slots[actor].is_cut_off {
+                if self.slots[actor].is_partitioned {
                     continue;
                 }
                 let is_repeating =

@@ -39,7 +39,7 @@ pub(crate) struct Search<'a> {
     finished: BTreeMap<usize, (Plan, Measured<Run>)>,
     started: usize,
     /// The numbers of the schedules that may wait for all of `--patience`.
-    patient: Vec<usize>,
+    blocking_schedules: Vec<usize>,
     /// The schedules in real time, which wait until the others leave the CPU free.
     timed: Vec<Plan>,
     pub results: SearchResults,
@@ -54,7 +54,7 @@ impl<'a> Search<'a> {
             running: FuturesUnordered::new(),
             finished: BTreeMap::new(),
             started: 0,
-            patient: Vec::new(),
+            blocking_schedules: Vec::new(),
             timed: Vec::new(),
             results: SearchResults::default(),
         }
@@ -64,7 +64,7 @@ impl<'a> Search<'a> {
     pub(crate) async fn run(&mut self, idle: &Notify) {
         self.add(deviations::prerequisites());
         let Context { args, profile, .. } = self.context;
-        self.add(deviations::further_starts(profile.setup_commands, args.holders));
+        self.add(deviations::extra_start_states(profile.setup_commands, args.holders));
         self.explore(RANK_START).await;
         self.replay_findings().await;
         self.results.is_cut_short =
@@ -73,20 +73,20 @@ impl<'a> Search<'a> {
         if !self.results.is_cut_short {
             self.explore(RANK_NEW_PATH).await;
             idle.notify_one();
-            while !self.patient.is_empty() || !self.timed.is_empty() {
+            while !self.blocking_schedules.is_empty() || !self.timed.is_empty() {
                 for plan in std::mem::take(&mut self.timed) {
-                    if !self.results.suspects.contains_key(&plan.trial) {
-                        self.patient.push(self.started);
+                    if !self.results.unconfirmed_violations.contains_key(&plan.trial) {
+                        self.blocking_schedules.push(self.started);
                         self.start(plan);
                     }
                 }
-                let patient = std::mem::take(&mut self.patient);
-                self.collect(&patient).await;
+                let blocking_schedules = std::mem::take(&mut self.blocking_schedules);
+                self.collect(&blocking_schedules).await;
                 self.explore(RANK_NEW_PATH).await;
             }
             self.replay_findings().await;
             let pending = self.frontier.pending();
-            self.results.left_out =
+            self.results.over_budget =
                 pending.map(|(rank, plan)| (plan.trial, rank <= RANK_NEW_STEP)).collect();
         }
         let failed = self.results.findings.iter_mut().filter(|(trial, _)| trial.is_prerequisite());
@@ -126,14 +126,18 @@ impl<'a> Search<'a> {
                 return;
             }
             // They take longest, so they start first.
-            batch.sort_by_key(|plan| !plan.needs_patience());
+            batch.sort_by_key(|plan| !plan.may_block_until_timeout());
             let mut quick = Vec::new();
             for plan in batch {
                 if plan.timing.is_some() {
                     self.timed.push(plan);
                     continue;
                 }
-                let numbers = if plan.needs_patience() { &mut self.patient } else { &mut quick };
+                let numbers = if plan.may_block_until_timeout() {
+                    &mut self.blocking_schedules
+                } else {
+                    &mut quick
+                };
                 numbers.push(self.started);
                 self.start(plan);
             }
@@ -147,7 +151,7 @@ impl<'a> Search<'a> {
         let number = self.started;
         self.running.push(
             async move {
-                let run = run_conclusively(context, &plan, free).await;
+                let run = run_with_retry(context, &plan, free).await;
                 (number, plan, run)
             }
             .boxed_local(),
@@ -178,9 +182,10 @@ impl<'a> Search<'a> {
     async fn replay_findings(&mut self) {
         let context = self.context;
         let free = self.free;
-        let suspects = std::mem::take(&mut self.results.suspects);
-        let replays =
-            suspects.into_iter().filter(|(trial, _)| !self.results.findings.contains_key(trial));
+        let unconfirmed_violations = std::mem::take(&mut self.results.unconfirmed_violations);
+        let replays = unconfirmed_violations
+            .into_iter()
+            .filter(|(trial, _)| !self.results.findings.contains_key(trial));
         let replays = replays.map(async |(trial, mut runs)| {
             (context.progress)("Replaying what was found".to_owned());
             runs.sort_by_key(|(plan, run)| (run.faults, plan.schedule.deviations.len(), run.steps));
@@ -193,7 +198,7 @@ impl<'a> Search<'a> {
                     simpler.get_or_insert(run);
                     continue;
                 }
-                let replay = run_conclusively(context, plan, free).await.ok();
+                let replay = run_with_retry(context, plan, free).await.ok();
                 if let Some(run) = replay.filter(|run| run.trial() == Some(trial)) {
                     return (trial, Some(run), simpler);
                 }
@@ -225,8 +230,10 @@ async fn without_faults(context: &Context<'_>, plan: &Plan, free: &FreeStates) -
     run().await.filter(|replay| replay.trial() == Some(trial))
 }
 
-async fn run_conclusively(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
+async fn run_with_retry(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
     context
-        .conclusively(plan.trial, async || Box::pin(schedule_run::run(context, plan, free)).await)
+        .retry_if_inconclusive(plan.trial, async || {
+            Box::pin(schedule_run::run(context, plan, free)).await
+        })
         .await
 }

@@ -22,7 +22,7 @@ use crate::{
 use locklab_report::counted;
 
 /// A search in which more than one in so many schedules had no result is no pass.
-const MISSED_ONE_IN: u64 = 4;
+const INCONCLUSIVE_DIVISOR: u64 = 4;
 
 #[derive(Default)]
 struct Coverage {
@@ -37,7 +37,7 @@ struct Coverage {
 pub(crate) struct SearchResults {
     coverage: BTreeMap<Trial, Coverage>,
     /// Runs with a violation that has not been replayed yet.
-    pub suspects: BTreeMap<Trial, Vec<(Plan, Run)>>,
+    pub unconfirmed_violations: BTreeMap<Trial, Vec<(Plan, Run)>>,
     /// The replay of each trial's simplest violation.
     pub findings: BTreeMap<Trial, Run>,
     /// The trials whose violations did not happen again.
@@ -46,10 +46,10 @@ pub(crate) struct SearchResults {
     pub explained: BTreeMap<Trial, Trial>,
     /// The trials of the schedules beyond the budget, and whether each would have covered a new
     /// step.
-    pub left_out: Vec<(Trial, bool)>,
+    pub over_budget: Vec<(Trial, bool)>,
     /// Whether a prerequisite failed, so that nothing else was searched.
     pub is_cut_short: bool,
-    pub undecided: BTreeSet<Action>,
+    pub timed_out_actions: BTreeSet<Action>,
     pub has_stuck_waiter: bool,
     /// A run in which a stale holder got the higher fencing token.
     pub reversed_tokens: Option<Run>,
@@ -68,15 +68,15 @@ impl SearchResults {
             Err(Inconclusive(reason)) => return coverage.missed.push(reason),
         };
         coverage.ran += 1;
-        coverage.is_tested |= run.is_telling;
+        coverage.is_tested |= run.exercised_trial;
         self.has_renewal |= run.has_renewal;
         self.has_stuck_waiter |= run.has_stuck_waiter;
-        self.undecided.extend(&run.undecided);
+        self.timed_out_actions.extend(&run.timed_out_actions);
         self.blocks_for = self.blocks_for.max(run.blocks_for.unwrap_or_default());
         self.recovered_after = self.recovered_after.max(run.recovered_after);
         if let Some(trial) = run.trial() {
             let run = Run { workers: Vec::new(), ..run };
-            self.suspects.entry(trial).or_default().push((plan, run));
+            self.unconfirmed_violations.entry(trial).or_default().push((plan, run));
         } else if run.reversed_tokens.is_some() {
             self.reversed_tokens.get_or_insert(run);
         }
@@ -95,7 +95,7 @@ impl SearchResults {
     }
 
     pub(crate) fn has_violation(&self) -> bool {
-        !self.suspects.is_empty() || !self.findings.is_empty()
+        !self.unconfirmed_violations.is_empty() || !self.findings.is_empty()
     }
 
     /// How many schedules ran to a result.
@@ -120,7 +120,7 @@ impl SearchResults {
         if let Some(Run { violation: Some(violation), workers, .. }) = self.findings.get(&trial) {
             let finding = Finding {
                 fix: Some(advice::fix(violation, profile, args.holders)),
-                ..Verdict::Fail.because(&violation.detail)
+                ..Verdict::Fail.with_detail(&violation.detail)
             };
             return Outcome { finding, workers: workers.clone(), ended: violation.at };
         }
@@ -131,12 +131,12 @@ impl SearchResults {
         let nothing = Coverage::default();
         let coverage = self.coverage.get(&trial).unwrap_or(&nothing);
         if let Some(cause) = self.explained.get(&trial) {
-            return Verdict::NotMeasured.because(format!(
+            return Verdict::NotMeasured.with_detail(format!(
                 "its schedules fail without their faults too. Fix `{cause}` first"
             ));
         }
-        if self.unreplayed.contains(&trial) || self.suspects.contains_key(&trial) {
-            return Verdict::NotMeasured.because(
+        if self.unreplayed.contains(&trial) || self.unconfirmed_violations.contains_key(&trial) {
+            return Verdict::NotMeasured.with_detail(
                 "one schedule showed a mistake, but its replays did not. The worker may depend on \
                  timing or on chance",
             );
@@ -144,24 +144,27 @@ impl SearchResults {
         // A step that depended on timing may not come again. The first line counts such schedules.
         let needs_own_schedule = trial != Trial::EarlyRelease;
         let is_unmeasured = needs_own_schedule && !coverage.is_tested
-            || self.missed() * MISSED_ONE_IN > self.missed() + self.schedules();
+            || self.missed() * INCONCLUSIVE_DIVISOR > self.missed() + self.schedules();
         let missed = coverage.missed.first().map(|reason| {
             let all = counted(coverage.ran + self.missed_of(trial), "schedule", "schedules");
             format!("{} of {all} had no result: {reason}", coverage.missed.len())
         });
         if let Some(missed) = missed.as_ref().filter(|_| is_unmeasured) {
-            return Verdict::NotMeasured.because(missed);
+            return Verdict::NotMeasured.with_detail(missed);
         }
-        let left_out =
-            self.left_out.iter().filter(|(it, is_new_step)| *it == trial && *is_new_step).count();
-        if left_out > 0 && !coverage.is_tested {
-            return Verdict::NotMeasured.because("its schedules were left out. Raise --budget");
+        let over_budget = self
+            .over_budget
+            .iter()
+            .filter(|(it, is_new_step)| *it == trial && *is_new_step)
+            .count();
+        if over_budget > 0 && !coverage.is_tested {
+            return Verdict::NotMeasured.with_detail("its schedules were left out. Raise --budget");
         }
         if let Some(reason) = self.inapplicable(trial, args, profile) {
-            return Verdict::NotApplicable.because(reason);
+            return Verdict::NotApplicable.with_detail(reason);
         }
         if needs_own_schedule && !coverage.is_tested {
-            return Verdict::NotMeasured.because(match trial {
+            return Verdict::NotMeasured.with_detail(match trial {
                 _ if coverage.ran == 0 => "the search did not get that far",
                 Trial::Held => "no second worker tried the lock while the first held it",
                 _ => {
@@ -181,7 +184,7 @@ impl SearchResults {
         let detail = missed.map_or(detail.clone(), |missed| format!("{detail}; {missed}"));
         Finding {
             blocks_for: (trial == Trial::Crash).then_some(self.blocks_for),
-            ..Verdict::Pass.because(detail)
+            ..Verdict::Pass.with_detail(detail)
         }
     }
 

@@ -94,11 +94,11 @@ async fn staggered(
         old.crash().await?;
         format!("When the permit of the crashed {} expired", old.name())
     } else {
-        old.completes().await?;
+        old.run_to_completion().await?;
         format!("One TTL after {} had acquired", old.name())
     };
     time::sleep_until(began + period.mul_f64(1.05)).await;
-    let Some(intruder) = overfill(case, 2).await? else { return Ok(passed()) };
+    let Some(intruder) = find_excess_holder(case, 2).await? else { return Ok(passed()) };
     overlap(case, &intruder, &young, lease, &cause, DEADLINE_PER_PERMIT)
 }
 
@@ -121,7 +121,9 @@ async fn long_wait(case: &mut Case<'_>, lease: Duration, period: Duration) -> Me
         return Ok(Run::default());
     }
     time::sleep_until(began + period.mul_f64(1.05)).await;
-    let Some(intruder) = overfill(case, case.args.holders).await? else { return Ok(passed()) };
+    let Some(intruder) = find_excess_holder(case, case.args.holders).await? else {
+        return Ok(passed());
+    };
     let cause = format!("One TTL after {} had begun to wait", waiter.name());
     let fix = "Read the clock again for each try, or use the TIME of Redis in the script, so that \
          the wait does not shorten the lease.";
@@ -129,7 +131,7 @@ async fn long_wait(case: &mut Case<'_>, lease: Duration, period: Duration) -> Me
 }
 
 /// Starts up to `contenders` workers, and returns the first that is a holder too many.
-async fn overfill(case: &mut Case<'_>, contenders: u8) -> Measured<Option<Rc<Worker>>> {
+async fn find_excess_holder(case: &mut Case<'_>, contenders: u8) -> Measured<Option<Rc<Worker>>> {
     for _ in 0..contenders {
         let contender = case.worker(Fault::None).await?;
         if contender.attempt(case.profile).await? != Attempt::Entered {
@@ -210,7 +212,7 @@ async fn traffic(case: &mut Case<'_>, period: Duration) -> Measured<Run> {
             Some(_) => None,
         };
         if let Some(recovered) = recovered {
-            if has_lull(&case.histories(), recovered, period) {
+            if has_traffic_gap(&case.histories(), recovered, period) {
                 return inconclusive(TOO_SLOW);
             }
             return Ok(Run { recovered_after: Some(recovered - began), blocks_for, ..passed() });
@@ -267,7 +269,7 @@ async fn end_round(workers: &[Rc<Worker>], period: Duration) -> Measured<()> {
 }
 
 /// Whether the traffic paused for long enough that any key could expire.
-fn has_lull(workers: &[History], until: Instant, period: Duration) -> bool {
+fn has_traffic_gap(workers: &[History], until: Instant, period: Duration) -> bool {
     let steps = workers.iter().flat_map(|worker| worker.steps_in(Phase::Acquire));
     let mut times: Vec<Instant> = steps.map(Step::finished).filter(|at| *at <= until).collect();
     times.sort();
@@ -299,5 +301,5 @@ fn blocked(case: &Case<'_>, refused: &Worker, began: Instant, first: usize) -> M
 }
 
 fn passed() -> Run {
-    Run { is_telling: true, ..Run::default() }
+    Run { exercised_trial: true, ..Run::default() }
 }

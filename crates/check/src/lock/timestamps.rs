@@ -12,7 +12,7 @@ pub(crate) struct Timestamp {
     /// Seconds from now. Negative in the past.
     pub offset: f64,
     /// Whether it counts whole seconds.
-    pub is_coarse: bool,
+    pub has_second_resolution: bool,
 }
 
 /// The Unix times in a text, in seconds, milliseconds, microseconds or nanoseconds.
@@ -25,7 +25,7 @@ pub(crate) fn find(text: &str) -> Vec<Timestamp> {
             [1.0, 1e3, 1e6, 1e9].into_iter().find(|it| (value / it - now).abs() < RANGE_SECONDS)?;
         Some(Timestamp {
             offset: value / unit - now,
-            is_coarse: unit == 1.0 && !number.contains('.'),
+            has_second_resolution: unit == 1.0 && !number.contains('.'),
         })
     };
     numbers.filter_map(timestamp).collect()
@@ -57,7 +57,7 @@ mod tests {
     #[test]
     fn unix_times_are_found_in_every_unit() {
         let deadline = since_epoch() + Duration::from_secs(3_600);
-        for (text, is_coarse) in [
+        for (text, has_second_resolution) in [
             (deadline.as_secs().to_string(), true),
             (format!("{}:a1b2", deadline.as_secs_f64()), false),
             (format!("{{\"until\":{}}}", deadline.as_millis()), false),
@@ -66,7 +66,7 @@ mod tests {
         ] {
             let [timestamp] = find(&text)[..] else { panic!("{text}") };
             assert!((3_000.0..=3_600.1).contains(&timestamp.offset), "{text}");
-            assert_eq!(timestamp.is_coarse, is_coarse, "{text}");
+            assert_eq!(timestamp.has_second_resolution, has_second_resolution, "{text}");
         }
     }
 

@@ -151,7 +151,7 @@ pub(crate) enum Verdict {
 
 impl Verdict {
     /// Whether this satisfies `--require`.
-    pub(crate) fn withstands(self) -> bool {
+    pub(crate) fn satisfies_require(self) -> bool {
         (Self::Pass..=Self::Released).contains(&self)
     }
 }
@@ -168,7 +168,7 @@ pub(crate) struct Finding {
 }
 
 impl Verdict {
-    pub(crate) fn because(self, detail: impl Into<String>) -> Finding {
+    pub(crate) fn with_detail(self, detail: impl Into<String>) -> Finding {
         Finding { verdict: self, detail: detail.into(), blocks_for: None, fix: None }
     }
 }

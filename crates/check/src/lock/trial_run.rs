@@ -106,7 +106,7 @@ impl<'a> Context<'a> {
 
     /// Runs a case as one of the `--jobs`, and again if it has no result. The report lists each
     /// retry that led to one.
-    pub(crate) async fn conclusively<T>(
+    pub(crate) async fn retry_if_inconclusive<T>(
         &self,
         trial: impl Display,
         case: impl AsyncFn() -> Measured<T>,
@@ -144,7 +144,7 @@ pub(crate) struct Case<'a> {
     /// Whether a worker waits for a free core to start up.
     pub staggers_boots: bool,
     /// The workers that hold all but one of a semaphore's permits.
-    fillers: Vec<Rc<Worker>>,
+    permit_holders: Vec<Rc<Worker>>,
     context: &'a Context<'a>,
     is_pinned: bool,
     place: RedisSpec,
@@ -175,7 +175,7 @@ impl<'a> Case<'a> {
             blocks_for: None,
             keeps_cpu: false,
             staggers_boots: true,
-            fillers: Vec::new(),
+            permit_holders: Vec::new(),
             context,
             is_pinned,
             place,
@@ -187,7 +187,7 @@ impl<'a> Case<'a> {
     pub(crate) async fn recycle(mut self) {
         self.workers.iter().for_each(|worker| worker.disconnect());
         self.workers.clear();
-        self.fillers.clear();
+        self.permit_holders.clear();
         if self.keyspace.lock().await.reset().await.is_ok() {
             self.context.idle_servers.borrow_mut().push((self.place, self.redis));
         }
@@ -248,9 +248,9 @@ impl<'a> Case<'a> {
 
     /// Takes all but one of a semaphore's permits, so that the last one can be tested as a lock.
     pub(crate) async fn fill_permits(&mut self) -> Measured<()> {
-        while self.fillers.len() + 1 < self.args.holders.into() {
+        while self.permit_holders.len() + 1 < self.args.holders.into() {
             let filler = self.holder(Fault::None).await?;
-            self.fillers.push(filler);
+            self.permit_holders.push(filler);
         }
         Ok(())
     }
@@ -258,7 +258,7 @@ impl<'a> Case<'a> {
     /// Starts workers until one is refused, and returns how many entered. `None` if `max` did.
     pub(crate) async fn count_permits(&mut self, max: u8) -> Measured<Option<u8>> {
         for holders in 0..max {
-            if !self.worker(Fault::None).await?.contends(self.profile).await? {
+            if !self.worker(Fault::None).await?.try_enter(self.profile).await? {
                 return Ok(Some(holders));
             }
         }
@@ -267,7 +267,7 @@ impl<'a> Case<'a> {
 
     /// Ends every lease, and waits for that if only the clock can.
     pub(crate) async fn expire(&mut self) -> Measured<()> {
-        for filler in std::mem::take(&mut self.fillers) {
+        for filler in std::mem::take(&mut self.permit_holders) {
             filler.kill().await?;
         }
         self.expiries.push(Instant::now());
@@ -276,7 +276,7 @@ impl<'a> Case<'a> {
         let last_change =
             |it: &History| it.steps.iter().rfind(|step| step.mutates()).map(Step::finished);
         let last_change = self.workers.iter().filter_map(|worker| worker.get(last_change)).max();
-        let is_needed = self.profile.ends_by_clock
+        let is_needed = self.profile.expires_by_wall_clock
             && (has_keys || self.workers.iter().any(|it| it.get(|it| it.exited.is_none())));
         if let Some((changed, ttl)) = last_change.zip(self.profile.ttl).filter(|_| is_needed) {
             self.sleep_until(changed + ttl.mul_f64(1.1) + self.profile.clock_error()).await?;
@@ -287,8 +287,11 @@ impl<'a> Case<'a> {
     /// Records for how long the keys that exist now would block others.
     pub(crate) async fn record_blocking_time(&mut self) -> Measured<()> {
         let keys = self.lock_keys().await?;
-        let key_ttl =
-            keys.iter().filter_map(|key| key.ttl).max().filter(|_| !self.profile.ends_by_clock);
+        let key_ttl = keys
+            .iter()
+            .filter_map(|key| key.ttl)
+            .max()
+            .filter(|_| !self.profile.expires_by_wall_clock);
         // Without a TTL, a contender sets one, or waits for a timestamp.
         let time = key_ttl.or(self.profile.ttl).filter(|_| !keys.is_empty());
         self.blocks_for = self.blocks_for.max(time);
@@ -298,7 +301,7 @@ impl<'a> Case<'a> {
     /// Starts a worker, and waits until it is in its critical section.
     pub(crate) async fn holder(&mut self, fault: Fault) -> Measured<Rc<Worker>> {
         let holder = self.worker(fault).await?;
-        holder.enters().await?;
+        holder.await_entry().await?;
         Ok(holder)
     }
 

@@ -33,7 +33,7 @@ const REPEATS: usize = 2;
 /// How often the state of a silent worker's process is sampled.
 pub(crate) const SAMPLE_INTERVAL: Duration = Duration::from_millis(25);
 /// A worker that has been refused, and then sleeps for this long, is waiting.
-const ASLEEP_FOR: Duration = Duration::from_secs(1);
+const BLOCKED_THRESHOLD: Duration = Duration::from_secs(1);
 
 /// How an attempt to acquire the lock turned out.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -144,7 +144,7 @@ impl Worker {
         ))
     }
 
-    pub(crate) async fn enters(&self) -> Measured<()> {
+    pub(crate) async fn await_entry(&self) -> Measured<()> {
         self.until("call $LOCKLAB/read", |it| it.entered.is_some()).await
     }
 
@@ -154,14 +154,14 @@ impl Worker {
     }
 
     /// Lets the worker enter, write, release and exit.
-    pub(crate) async fn completes(&self) -> Measured<()> {
-        self.enters().await?;
+    pub(crate) async fn run_to_completion(&self) -> Measured<()> {
+        self.await_entry().await?;
         self.finish_work();
         self.until("call $LOCKLAB/write", |it| it.wrote.is_some()).await?;
-        self.exits().await
+        self.await_exit().await
     }
 
-    pub(crate) async fn exits(&self) -> Measured<()> {
+    pub(crate) async fn await_exit(&self) -> Measured<()> {
         self.until("close its connections and exit", History::has_ended).await
     }
 
@@ -178,7 +178,8 @@ impl Worker {
             } else if self.get(|it| !it.steps.is_empty()) && self.process.is_asleep() {
                 asleep += SAMPLE_INTERVAL;
             }
-            if let Some(attempt) = self.get(|it| attempt(it, profile, asleep >= ASLEEP_FOR)) {
+            if let Some(attempt) = self.get(|it| attempt(it, profile, asleep >= BLOCKED_THRESHOLD))
+            {
                 return Ok(attempt);
             }
             if self.get(History::has_ended) {
@@ -191,7 +192,7 @@ impl Worker {
     }
 
     /// Whether a contender enters. It is killed if it does not.
-    pub(crate) async fn contends(&self, profile: &Profile) -> Measured<bool> {
+    pub(crate) async fn try_enter(&self, profile: &Profile) -> Measured<bool> {
         match self.attempt(profile).await? {
             Attempt::Entered => Ok(true),
             Attempt::Abandoned => {

@@ -133,7 +133,7 @@ impl ReplyKind {
 impl Step {
     pub(crate) fn reply_kind(&self) -> ReplyKind {
         match &self.reply {
-            _ if self.lacked_script() => ReplyKind::NoScript,
+            _ if self.got_noscript() => ReplyKind::NoScript,
             _ if matches!(self.delivery, Some(Delivery::LoseReply | Delivery::DelayReply)) => {
                 ReplyKind::Missing
             }
@@ -151,11 +151,11 @@ impl Step {
 
     /// Whether Redis executed this step. An error reply counts, as some locks refuse with one.
     pub(crate) fn was_executed(&self) -> bool {
-        self.reply.as_ref().is_some_and(|reply| reply.is_real && !self.lacked_script())
+        self.reply.as_ref().is_some_and(|reply| reply.is_real && !self.got_noscript())
     }
 
     /// Whether the reply was `NOSCRIPT`, after which the client sends the command again.
-    pub(crate) fn lacked_script(&self) -> bool {
+    pub(crate) fn got_noscript(&self) -> bool {
         self.reply
             .as_ref()
             .is_some_and(|reply| reply.is_error && reply.text.starts_with("NOSCRIPT"))

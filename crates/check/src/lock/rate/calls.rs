@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// A worker that sleeps for this long is waiting for its turn.
-const WAITING_AFTER: Duration = Duration::from_millis(200);
+const BLOCKED_THRESHOLD: Duration = Duration::from_millis(200);
 /// A worker that sends more commands in a row is retrying, until another one has moved.
 const COMMANDS_MAX: usize = 16;
 /// A call that follows a held command by this long was made after the client's timeout.
@@ -59,7 +59,7 @@ impl Call {
             let has_tried = worker.get(|it| !it.steps.is_empty());
             let is_asleep = has_tried && worker.process.is_asleep();
             asleep = if is_asleep { asleep + SAMPLE_INTERVAL } else { Duration::ZERO };
-            if asleep >= WAITING_AFTER {
+            if asleep >= BLOCKED_THRESHOLD {
                 break;
             }
             if Instant::now() > deadline {
@@ -80,7 +80,7 @@ impl Call {
             self.released.set(self.released.get().or(Some(Instant::now())));
             worker.history.send_modify(|it| it.steps[index].delivery = Some(Delivery::Execute));
             self.settle(|it| it.steps[index].is_settled).await?;
-            executed += usize::from(worker.get(|it| !it.steps[index].lacked_script()));
+            executed += usize::from(worker.get(|it| !it.steps[index].got_noscript()));
         }
         Ok(())
     }
@@ -90,9 +90,9 @@ impl Call {
         self.worker.get(|history| {
             let own = |step: &Step| {
                 let run = unix(history.started)..=unix(step.arrived);
-                times(step)
-                    .into_iter()
-                    .filter(move |(at, is_coarse)| !is_coarse && run.contains(at))
+                times(step).into_iter().filter(move |(at, has_second_resolution)| {
+                    !has_second_resolution && run.contains(at)
+                })
             };
             history.steps.iter().flat_map(own).map(|(at, _)| at).min_by(f64::total_cmp)
         })
@@ -107,7 +107,7 @@ fn held(history: &History) -> Option<usize> {
 fn times(step: &Step) -> Vec<(f64, bool)> {
     let now = timestamps::since_epoch().as_secs_f64();
     let found = step.arguments.iter().flat_map(|it| timestamps::find(&String::from_utf8_lossy(it)));
-    found.map(|time| (now + time.offset, time.is_coarse)).collect()
+    found.map(|time| (now + time.offset, time.has_second_resolution)).collect()
 }
 
 pub(super) fn unix(at: Instant) -> f64 {
@@ -193,10 +193,11 @@ impl Calls<'_> {
     }
 
     /// Whether a command or a key has a time in whole seconds.
-    pub async fn is_coarse(&self) -> bool {
+    pub async fn has_second_resolution(&self) -> bool {
         let steps = self.case.histories().into_iter().flat_map(|it| it.steps);
         let mut sent = steps.flat_map(|step| times(&step));
-        sent.any(|(_, is_coarse)| is_coarse) || self.case.keyspace.lock().await.has_whole_seconds
+        sent.any(|(_, has_second_resolution)| has_second_resolution)
+            || self.case.keyspace.lock().await.has_whole_seconds
     }
 
     /// Whether the workers' own clocks may matter: a command has a time, or differs between calls in

@@ -94,11 +94,11 @@ impl Results {
 
     fn finding(&self, trial: RateTrial) -> Finding {
         if let Some(Mistake { detail, fix, .. }) = self.findings.get(&trial) {
-            return Finding { fix: Some(fix.clone()), ..Verdict::Fail.because(detail) };
+            return Finding { fix: Some(fix.clone()), ..Verdict::Fail.with_detail(detail) };
         }
         let runs = self.runs_of(trial);
         if let Some((schedule, _)) = runs.iter().find(|(_, run)| run.mistake.is_some()) {
-            return Verdict::NotMeasured.because(match self.simpler_cause(*schedule) {
+            return Verdict::NotMeasured.with_detail(match self.simpler_cause(*schedule) {
                 Some(cause) if cause != trial => {
                     format!("a simpler schedule fails in the same way. Fix `{cause}` first")
                 }
@@ -108,10 +108,10 @@ impl Results {
         if let missed @ [reason, ..] = &self.missed(|it| it.trial() == trial)[..] {
             let all = counted((runs.len() + missed.len()) as u64, "schedule", "schedules");
             return Verdict::NotMeasured
-                .because(format!("{} of {all} had no result: {reason}", missed.len()));
+                .with_detail(format!("{} of {all} had no result: {reason}", missed.len()));
         }
         let schedules = counted(runs.len() as u64, "schedule", "schedules");
-        Verdict::Pass.because(
+        Verdict::Pass.with_detail(
             match self.recovered_after(trial).filter(|_| trial != RateTrial::Race) {
                 Some(time) => {
                     format!("{schedules}; a call was admitted again after {}", seconds(time))

@@ -146,8 +146,8 @@ impl Schedule {
         case.yield_cpu();
         let calls = Calls { case, all: Vec::new() };
         let mut run = Run { calls, limiter, rate: limiter.rate, is_repeated };
-        let observed = run.follow(self).await?;
-        let observed = run.judge(self, observed).await?;
+        let observed = run.run_schedule(self).await?;
+        let observed = run.check_over_admission(self, observed).await?;
         run.calls.case.recycle().await;
         Ok(observed)
     }
@@ -174,7 +174,7 @@ impl Run<'_> {
         self.calls.case.profile.cost * count.div_ceil(parallelism::cores()) as u32
     }
 
-    async fn follow(&mut self, schedule: Schedule) -> Measured<Observation> {
+    async fn run_schedule(&mut self, schedule: Schedule) -> Measured<Observation> {
         let limit = self.limit();
         match schedule {
             Schedule::Burst => {
@@ -226,13 +226,13 @@ impl Run<'_> {
         let is_after_call = point.is_some_and(|it| !it.is_first);
         let count = count + usize::from(is_after_call);
         if self.is_repeated {
-            avoid_end_of(self.rate.window, self.boot_time(count) * 4).await;
+            avoid_window_boundary(self.rate.window, self.boot_time(count) * 4).await;
         }
         let all = self.calls.line_up(count).await?;
         if !self.calls.uses_client_clock() {
             // The limiter may count whole seconds, on the clock of Redis.
             let period = if self.is_repeated { Duration::from_secs(1) } else { self.rate.window };
-            avoid_end_of(period, period.min(Duration::from_secs(1)) / 2).await;
+            avoid_window_boundary(period, period.min(Duration::from_secs(1)) / 2).await;
         }
         let (before, calls) = all.split_at(is_after_call.into());
         self.calls.run_in_order(before).await?;
@@ -251,7 +251,7 @@ impl Run<'_> {
         let _turn = self.limiter.turn.lock().await;
         let count = 2 * self.limit() + 2;
         if self.is_repeated {
-            avoid_end_of(self.rate.window, self.boot_time(count) * 4).await;
+            avoid_window_boundary(self.rate.window, self.boot_time(count) * 4).await;
         }
         let all = self.calls.line_up(count).await?;
         // The first call loads the script.
@@ -265,7 +265,7 @@ impl Run<'_> {
     /// Begins a window with one call, so that it ends at the same time whether or not it is aligned.
     async fn edge(&mut self) -> Measured<Observation> {
         let _turn = self.limiter.turn.lock().await;
-        avoid_end_of(self.rate.window, self.rate.window).await;
+        avoid_window_boundary(self.rate.window, self.rate.window).await;
         let aligned = Instant::now();
         self.calls.burst(1, aligned).await?;
         let count = self.limit() + 1;
@@ -460,7 +460,11 @@ impl Run<'_> {
     }
 
     /// Adds whether more calls were admitted than any correct limiter would.
-    async fn judge(&self, schedule: Schedule, mut observed: Observation) -> Measured<Observation> {
+    async fn check_over_admission(
+        &self,
+        schedule: Schedule,
+        mut observed: Observation,
+    ) -> Measured<Observation> {
         let executed = |it: &History| it.steps.iter().filter(|it| it.was_executed()).count();
         let workers = self.calls.case.histories();
         let admitted = workers.iter().filter(|it| it.called_read.is_some());
@@ -471,8 +475,8 @@ impl Run<'_> {
             return Ok(observed);
         }
         let clock = Clock {
-            is_coarse: self.calls.is_coarse().await,
-            goes_back: matches!(schedule, Schedule::Overtaken(_) | Schedule::Simultaneous)
+            has_second_resolution: self.calls.has_second_resolution().await,
+            is_non_monotonic: matches!(schedule, Schedule::Overtaken(_) | Schedule::Simultaneous)
                 && self.calls.uses_client_clock(),
         };
         let bursts = self.rate.bursts(&self.calls.decisions()?, clock);
@@ -605,7 +609,7 @@ impl Run<'_> {
 }
 
 /// Waits for the next multiple of `period` on the wall clock, if that comes within `margin`.
-async fn avoid_end_of(period: Duration, margin: Duration) {
+async fn avoid_window_boundary(period: Duration, margin: Duration) {
     let elapsed = timestamps::since_epoch().as_millis() % period.as_millis();
     let left = period - Duration::from_millis(elapsed as u64);
     if left <= margin {
