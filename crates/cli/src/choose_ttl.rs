@@ -19,7 +19,7 @@ use locklab_shop::{
 
 const NAME: &str = "choose-ttl";
 /// The flags that apply only when hold times are measured here.
-const MEASURING: [&str; 4] = ["samples", "work_p50", "work_p99", "concurrency"];
+const MEASUREMENT_FLAGS: [&str; 4] = ["samples", "work_p50", "work_p99", "concurrency"];
 /// The longest median and 99th percentile of the work, so that a run does not take too long.
 const WORK_MAX: Duration = Duration::from_secs(2);
 /// The range of `--risk`. The maximum of a million samples cannot establish a lower risk.
@@ -33,7 +33,7 @@ pub struct ChooseTtlArgs {
     /// JMeter or a spreadsheet. The file can also be k6 output, in CSV or JSON. A saved response
     /// from Locklab's /history endpoint works too. Without this flag, Locklab measures hold times
     /// with simulated work
-    #[arg(long, value_name = "FILE", conflicts_with_all = MEASURING)]
+    #[arg(long, value_name = "FILE", conflicts_with_all = MEASUREMENT_FLAGS)]
     pub holds: Option<PathBuf>,
 
     /// Acceptable probability that a lock expires in the middle of a purchase. For example, 0.001
@@ -42,7 +42,7 @@ pub struct ChooseTtlArgs {
     pub risk: f64,
 
     /// Locking strategy to test. You must choose a strategy whose lock has a fixed TTL
-    #[arg(long, default_value = "safe", value_parser = expiring())]
+    #[arg(long, default_value = "safe", value_parser = ttl_strategy_parser())]
     pub lock: StrategyId,
 
     /// Number of test purchases for measuring lock hold times
@@ -100,7 +100,8 @@ impl HoldsFormat {
         }
         let flag = |name: &'static str| {
             // clap waives `requires` if a flag that conflicts with `--holds` is present.
-            let flag = Arg::new(name).long(name).requires("holds").conflicts_with_all(MEASURING);
+            let flag =
+                Arg::new(name).long(name).requires("holds").conflicts_with_all(MEASUREMENT_FLAGS);
             flag.help_heading(None::<&str>).display_order(0)
         };
         let column = flag("column").value_name("NAME").help(
@@ -134,7 +135,7 @@ impl HoldsFormat {
 }
 
 /// Parses the name of a lock whose leases expire by TTL.
-fn expiring() -> impl TypedValueParser<Value = StrategyId> {
+fn ttl_strategy_parser() -> impl TypedValueParser<Value = StrategyId> {
     let rows = StrategyId::all().map(StrategyId::row).filter(|row| {
         matches!(row.expected, Expected::ExactWithinTtl | Expected::OversellsOrSticks)
     });

@@ -13,7 +13,7 @@ use locklab_shop::{number, strategy::StrategyId};
 /// The default retry policies: one of each kind. The other policies are variants of a back-off.
 const POLICIES: &str = "none,fixed,jitter,notify,fifo";
 /// The shortest and the longest time for which one combination is measured.
-const MEASURED: std::ops::RangeInclusive<Duration> =
+const DURATION_RANGE: std::ops::RangeInclusive<Duration> =
     Duration::from_millis(50)..=Duration::from_secs(20);
 /// The maximum number of clients. Each sends purchases in a loop.
 const BUYERS_MAX: u32 = 200;
@@ -78,7 +78,12 @@ pub struct CompareArgs {
 
 fn measured(text: &str) -> Result<Duration, String> {
     let duration = positive_duration(text)?;
-    let valid =
-        || format!("expected a duration from {:?} to {:?}", MEASURED.start(), MEASURED.end());
-    MEASURED.contains(&duration).then_some(duration).ok_or_else(valid)
+    let valid = || {
+        format!(
+            "expected a duration from {:?} to {:?}",
+            DURATION_RANGE.start(),
+            DURATION_RANGE.end()
+        )
+    };
+    DURATION_RANGE.contains(&duration).then_some(duration).ok_or_else(valid)
 }

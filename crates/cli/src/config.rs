@@ -25,7 +25,7 @@ use locklab_shop::{number, strategy::server::Backend};
 /// The heading, in the help, of flags about the servers that Locklab uses.
 pub(super) const SERVERS: &str = "Backends";
 /// The heading, in the help, of flags that only `locklab serve` needs.
-pub(super) const SERVING: &str = "HTTP server";
+pub(super) const HTTP_SERVER_HEADING: &str = "HTTP server";
 /// The heading, in the help, of flags about logs and traces.
 pub(super) const LOGS: &str = "Logs and traces";
 
@@ -35,19 +35,19 @@ pub(super) const LOGS: &str = "Logs and traces";
 #[non_exhaustive]
 pub struct Config {
     /// IP address and port to listen on. Port 0 picks a free port
-    #[arg(long, env = "LOCKLAB_LISTEN", default_value = "127.0.0.1:8080", help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_LISTEN", default_value = "127.0.0.1:8080", help_heading = HTTP_SERVER_HEADING,
           value_parser = address)]
     pub listen: SocketAddr,
 
     /// Number of server processes that share the --listen port (Linux only). Each server process
     /// also has a second port, which it does not share
-    #[arg(long, env = "LOCKLAB_SERVERS", default_value_t = 1, help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_SERVERS", default_value_t = 1, help_heading = HTTP_SERVER_HEADING,
           value_parser = number::between::<u16>(1, 64))]
     pub servers: u16,
 
     /// Number of worker threads per server process. One thread is usually fastest, because it sends
     /// backend commands in batches (pipelining). Add threads only if one core is not enough
-    #[arg(long, env = "LOCKLAB_WORKERS", default_value_t = 1, help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_WORKERS", default_value_t = 1, help_heading = HTTP_SERVER_HEADING,
           value_parser = number::between::<u16>(1, 64))]
     pub workers: u16,
 
@@ -173,19 +173,19 @@ pub struct Config {
 
     /// Initial stock of the product named "default". Locklab ignores this flag if that product
     /// already exists
-    #[arg(long, env = "LOCKLAB_STOCK", default_value_t = 100, help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_STOCK", default_value_t = 100, help_heading = HTTP_SERVER_HEADING,
           value_parser = units_from_0)]
     pub stock: u64,
 
     /// Maximum number of concurrent purchases. Above this limit, Locklab rejects purchases with
     /// HTTP 503
-    #[arg(long, env = "LOCKLAB_MAX_IN_FLIGHT", default_value_t = 4_096, help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_MAX_IN_FLIGHT", default_value_t = 4_096, help_heading = HTTP_SERVER_HEADING,
           value_parser = number::between::<u32>(1, 1_000_000))]
     pub max_in_flight: u32,
 
     /// Number of records to keep in each product's purchase history. Locklab keeps a purchase
     /// history for up to 100 products. Use 0 to turn off the purchase history
-    #[arg(long, env = "LOCKLAB_HISTORY", default_value_t = 1_000, help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_HISTORY", default_value_t = 1_000, help_heading = HTTP_SERVER_HEADING,
           value_parser = number::between::<u32>(0, 100_000))]
     pub history: u32,
 
@@ -193,26 +193,26 @@ pub struct Config {
     /// different lifetime, use /reset?keep=DURATION. Products in PostgreSQL and MySQL never expire.
     /// Idempotency keys normally expire after one hour. A --keep value below one hour also applies
     /// to idempotency keys, in every data store
-    #[arg(long, env = "LOCKLAB_KEEP", default_value = FOREVER, help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_KEEP", default_value = FOREVER, help_heading = HTTP_SERVER_HEADING,
           value_parser = keep)]
     pub keep: Duration,
 
     /// Maximum number of requests that can queue for one product with lock=queue. Locklab returns
     /// HTTP 429 if a product's queue is full. A request also gets HTTP 429 if it would probably
     /// queue for longer than its `wait` parameter allows
-    #[arg(long, env = "LOCKLAB_QUEUE_MAX", default_value_t = 1_000, help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_QUEUE_MAX", default_value_t = 1_000, help_heading = HTTP_SERVER_HEADING,
           value_parser = number::between::<u32>(1, 100_000))]
     pub queue_max: u32,
 
     /// How long Locklab keeps serving requests after a shutdown signal (default unit: ms). During
     /// this delay, Locklab answers /readyz with 503 so that load balancers stop sending requests
-    #[arg(long, env = "LOCKLAB_DRAIN_DELAY", default_value = "0s", help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_DRAIN_DELAY", default_value = "0s", help_heading = HTTP_SERVER_HEADING,
           value_parser = duration::parse_flag)]
     pub drain_delay: Duration,
 
     /// How long Locklab waits for in-flight purchases during shutdown (default unit: ms). This
     /// timeout starts when --drain-delay ends
-    #[arg(long, env = "LOCKLAB_DRAIN_TIMEOUT", default_value = "10s", help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_DRAIN_TIMEOUT", default_value = "10s", help_heading = HTTP_SERVER_HEADING,
           value_parser = duration::parse_flag)]
     pub drain_timeout: Duration,
 
@@ -220,14 +220,14 @@ pub struct Config {
     /// localhost. If Locklab runs behind a proxy, list the proxy's public host name. If you set
     /// this flag, Locklab rejects host names that are not in the list. If Locklab listens on a
     /// loopback address, it rejects unlisted host names by default
-    #[arg(long, env = "LOCKLAB_ALLOWED_HOSTS", value_delimiter = ',', help_heading = SERVING,
+    #[arg(long, env = "LOCKLAB_ALLOWED_HOSTS", value_delimiter = ',', help_heading = HTTP_SERVER_HEADING,
           value_parser = host)]
     pub allowed_hosts: Vec<String>,
 
     /// Bearer token that admin requests must send. The token protects /reset, POST /locks and POST
     /// /races. A purchase also needs the token if it has a `fault` parameter. Without an admin
     /// token, anyone can send admin requests
-    #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = SERVING)]
+    #[arg(long, env = "LOCKLAB_ADMIN_TOKEN", hide_env_values = true, help_heading = HTTP_SERVER_HEADING)]
     pub admin_token: Option<Secret>,
 
     /// Log level: error, warn, info, debug or trace. You can also set a level per module, as in

@@ -181,7 +181,10 @@ pub(super) fn shadowed_env_flag(command: &clap::Command, matches: &ArgMatches) -
 
 /// Adds the name of the environment variable to an error about its value. Otherwise, the error
 /// would name only a flag, which the user did not give.
-pub(super) fn name_variable(mut error: clap::Error, command: &mut clap::Command) -> clap::Error {
+pub(super) fn add_env_var_to_error(
+    mut error: clap::Error,
+    command: &mut clap::Command,
+) -> clap::Error {
     let is_given = |flag: &clap::Arg| {
         let flag = format!("--{}", flag.get_long().unwrap_or_default());
         let is_flag = |arg: &[u8]| arg.split(|byte| *byte == b'=').next() == Some(flag.as_bytes());

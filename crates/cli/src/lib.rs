@@ -126,7 +126,7 @@ impl Cli {
         }
         let matches = matches.map_err(|error| {
             let error = suggestion::add_to_error(error, &command);
-            environment::name_variable(error, &mut command)
+            environment::add_env_var_to_error(error, &mut command)
         })?;
         for flag in scenarios::ignored_flags(&matches) {
             writeln!(io::stderr(), "locklab: {flag}").ok();

@@ -7,7 +7,7 @@ use clap_complete::Shell;
 use clap_mangen::Man;
 
 use super::{
-    config::{LOGS, SERVERS, SERVING},
+    config::{HTTP_SERVER_HEADING, LOGS, SERVERS},
     scenarios::{is_scenario, uses_external_backends},
 };
 
@@ -89,7 +89,8 @@ pub fn with_inherited_flags(command: Command) -> Command {
         global.filter(move |arg| arg.get_help_heading() == Some(heading))
     };
     // The help shows flags in this order, after those of the subcommand itself.
-    let global: Vec<Arg> = [SERVING, SERVERS, LOGS].into_iter().flat_map(under).cloned().collect();
+    let global: Vec<Arg> =
+        [HTTP_SERVER_HEADING, SERVERS, LOGS].into_iter().flat_map(under).cloned().collect();
     let hide = |arg: Arg| arg.hide_short_help(true).hide_long_help(true);
     let command = command.mut_args(hide);
     command.mut_subcommands(|subcommand| {
