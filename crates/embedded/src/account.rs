@@ -20,7 +20,7 @@ pub(super) enum Account {
 
 impl Account {
     /// The account of this process; if that is root, the system user `name`, if there is one.
-    pub(super) fn instead_of_root(name: &str) -> Option<Self> {
+    pub(super) fn unprivileged(name: &str) -> Option<Self> {
         if !Uid::effective().is_root() {
             return Some(Self::Current);
         }
@@ -41,7 +41,7 @@ impl Account {
     }
 
     /// The words before a command that make it run under this account.
-    pub(super) fn through(&self) -> Vec<String> {
+    pub(super) fn run_as_prefix(&self) -> Vec<String> {
         match self {
             Self::Current => Vec::new(),
             Self::System(user) => vec![

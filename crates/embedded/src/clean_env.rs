@@ -16,7 +16,7 @@ pub fn command(program: impl AsRef<OsStr>) -> Command {
         .env("LC_CTYPE", "C.UTF-8")
         // On a processor that its makers do not support, such as ARM before version 3.5, etcd only
         // starts if this names it.
-        .env("ETCD_UNSUPPORTED_ARCH", processor())
+        .env("ETCD_UNSUPPORTED_ARCH", go_arch())
         // An absolute path, because the program may run in another folder.
         .env("TMPDIR", path::absolute(&folder).unwrap_or(folder));
     if let Some(path) = env::var_os("PATH") {
@@ -32,7 +32,7 @@ pub(super) fn search_path() -> Vec<path::PathBuf> {
 }
 
 /// What programs written in Go call the processor of this machine.
-fn processor() -> &'static str {
+fn go_arch() -> &'static str {
     match env::consts::ARCH {
         "aarch64" => "arm64",
         "x86" => "386",

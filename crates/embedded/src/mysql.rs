@@ -151,7 +151,7 @@ fn installed() -> Option<Program> {
             && programs::version(&server.path).is_some_and(|it| it.starts_with("MariaDB"))
     };
     let found = programs::search(&[MARIADB, MYSQL], vec![programs::SBIN.into()]);
-    let account = Account::instead_of_root(SYSTEM_USER).unwrap_or(Account::Current);
+    let account = Account::unprivileged(SYSTEM_USER).unwrap_or(Account::Current);
     programs::first_executable(found.filter(|server| !is_alias(server)), &account)
 }
 
@@ -176,7 +176,7 @@ async fn start_once(
     let address = free_address(program)?;
     let folder = folder(program)?;
     // In a container there may be no such user. Then the server runs as root.
-    let account = Account::instead_of_root(SYSTEM_USER);
+    let account = Account::unprivileged(SYSTEM_USER);
     let as_root = if account.is_none() { vec!["--user=root".to_owned()] } else { Vec::new() };
     let account = account.unwrap_or(Account::Current);
     let home = account.folder(folder.path()).map_err(failed)?;
@@ -192,7 +192,7 @@ async fn start_once(
     let socket = Some(path("socket")).filter(|path| path.len() <= SOCKET_PATH_MAX);
     let socket = socket.unwrap_or_else(|| "socket".to_owned());
     let init = [&[init.to_owned()], as_root.as_slice()].concat().join(" ");
-    let mut command = account.through();
+    let mut command = account.run_as_prefix();
     command.extend(["sh", "-c", script, &path("data"), &init, server].map(str::to_owned));
     command.push("--no-defaults".to_owned());
     command.extend([

@@ -51,7 +51,7 @@ pub async fn start(
     sessions: u32,
     pool_mode: PoolMode,
 ) -> Result<Embedded, EmbeddedError> {
-    let account = Account::instead_of_root(SYSTEM_USER);
+    let account = Account::unprivileged(SYSTEM_USER);
     let found = programs::search(&[PROGRAM], vec![programs::SBIN.into()]);
     let program = programs::first_executable(found, account.as_ref().unwrap_or(&Account::Current));
     let program = program.ok_or(EmbeddedError::NotInstalled(MISSING))?.path;
@@ -92,7 +92,7 @@ async fn start_once(
         address.ip(),
         address.port(),
     );
-    let mut command = account.through();
+    let mut command = account.run_as_prefix();
     command.extend(["sh", "-c", START, &file, program].map(str::to_owned));
     let users = format!("\"locklab\" \"{password}\"\n");
     let variables = [("CONFIGURATION", configuration), ("USERS", users)];

@@ -73,7 +73,7 @@ wait $! && unset ACCESS PASSWORD RIGHTS && exec "$@"
 const RESUME: &str = r#"cd "${0%/*}" && shift && exec "$@""#;
 
 /// Who may connect, as a line of `pg_hba.conf`.
-const ACCESS: &str = "host locklab locklab 127.0.0.1/32 scram-sha-256";
+const HBA_RULE: &str = "host locklab locklab 127.0.0.1/32 scram-sha-256";
 
 /// Settings that keep an embedded server small and separate.
 const SETTINGS: [&str; 7] = [
@@ -99,7 +99,7 @@ const SETTINGS: [&str; 7] = [
 /// # Errors
 /// PostgreSQL is not installed, or did not start.
 pub async fn start() -> Result<Embedded, EmbeddedError> {
-    start_with(ACCESS, &[]).await
+    start_with(HBA_RULE, &[]).await
 }
 
 /// The directory of the server: the first in `PATH`, or else the newest of a package.
@@ -217,7 +217,7 @@ async fn launch(origin: &Origin<'_>) -> Result<Embedded, EmbeddedError> {
 
 /// The folder of the programs, and the account under which they run.
 fn installed() -> Result<(PathBuf, Account), EmbeddedError> {
-    let account = Account::instead_of_root(SYSTEM_USER);
+    let account = Account::unprivileged(SYSTEM_USER);
     let programs = directory(account.as_ref().unwrap_or(&Account::Current));
     let programs = programs.ok_or(EmbeddedError::NotInstalled(MISSING))?;
     Ok((programs, account.ok_or(EmbeddedError::NotInstalled(NO_USER))?))
@@ -239,7 +239,7 @@ async fn launch_once(
     let lock_file = data.join("postmaster.pid");
     let data = data.display().to_string();
     let port = format!("port={}", address.port());
-    let mut command = account.through();
+    let mut command = account.run_as_prefix();
     command.extend(["sh", "-c", origin.script, &data].map(str::to_owned));
     command.extend([origin.creator, PROGRAM].map(|program| path(programs, program)));
     command.extend(["-D".to_owned(), data]);

@@ -61,7 +61,7 @@ pub(super) fn first_executable(
     let is_executable = |program: &Program| {
         // Through a shell, because setpriv itself still has root's capabilities.
         let shell = ["sh", "-c", r#"exec "$0" "$@""#, &program.path].map(str::to_owned);
-        version_output([account.through(), shell.to_vec()].concat()).is_some()
+        version_output([account.run_as_prefix(), shell.to_vec()].concat()).is_some()
     };
     if is_executable(&first) {
         return Some(first);

@@ -187,11 +187,11 @@ impl Guard {
 
     /// Waits until the server and its guard have ended.
     pub(super) async fn ended(&self) {
-        until_ended(self.ended.clone()).await;
+        wait_for_exit(self.ended.clone()).await;
     }
 }
 
-async fn until_ended(mut ended: watch::Receiver<bool>) {
+async fn wait_for_exit(mut ended: watch::Receiver<bool>) {
     // An error means that the guard is no longer watched, which happens only after it has ended.
     ended.wait_for(|ended| *ended).await.ok();
 }
@@ -209,7 +209,7 @@ pub async fn end_all() {
     for stdin in all.iter().filter_map(|(stdin, _)| stdin.upgrade()) {
         drop(stdin.lock().take());
     }
-    let ended = all.into_iter().map(|(_, ended)| until_ended(ended));
+    let ended = all.into_iter().map(|(_, ended)| wait_for_exit(ended));
     time::timeout(STOP_TIMEOUT, join_all(ended)).await.ok();
 }
 

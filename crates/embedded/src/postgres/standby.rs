@@ -5,20 +5,20 @@ use std::{io, net::SocketAddr, process::Stdio};
 use sqlx::{Connection, PgConnection};
 use tokio::process::Command;
 
-use super::{ACCESS, DATA, Origin, installed, launch, path, start_with};
+use super::{DATA, HBA_RULE, Origin, installed, launch, path, start_with};
 use crate::{Embedded, EmbeddedError, clean_env};
 
 /// The program that copies the data folder of a running server.
 const BASEBACKUP: &str = "pg_basebackup";
 /// The program that makes a standby the primary.
-const CONTROL: &str = "pg_ctl";
+const PG_CTL: &str = "pg_ctl";
 
 /// Who may follow a primary, as a line of `pg_hba.conf`.
 const REPLICATION_ACCESS: &str = "host replication locklab 127.0.0.1/32 scram-sha-256";
 
 /// See [`Origin::script`]. The password is in the environment, because every user can read the
 /// arguments of a program. The copy remembers it, and where the primary is.
-const FOLLOW: &str = r#"
+const STANDBY_SCRIPT: &str = r#"
 cd "${0%/*}" && copier=$1 && shift || exit
 trap 'kill $! && wait $!; exit 1' TERM
 "$copier" --pgdata="$0" --write-recovery-conf --checkpoint=fast --no-sync &
@@ -32,7 +32,7 @@ wait $! && unset PGHOST PGPORT PGUSER PGPASSWORD && exec "$@"
 /// PostgreSQL is not installed, or did not start.
 pub async fn start_primary(waits: bool) -> Result<Embedded, EmbeddedError> {
     let settings: &[&str] = if waits { &["synchronous_standby_names=*"] } else { &[] };
-    start_with(&format!("{ACCESS}\n{REPLICATION_ACCESS}"), settings).await
+    start_with(&format!("{HBA_RULE}\n{REPLICATION_ACCESS}"), settings).await
 }
 
 /// Starts a standby with the data of a primary, which it reaches at this address. It has the same
@@ -49,7 +49,7 @@ pub async fn follow(primary: &Embedded, address: SocketAddr) -> Result<Embedded,
         ("PGPASSWORD", password.to_owned()),
     ];
     launch(&Origin {
-        script: FOLLOW,
+        script: STANDBY_SCRIPT,
         creator: BASEBACKUP,
         variables,
         password,
@@ -82,8 +82,8 @@ pub async fn has_all(standby: &Embedded, primary: &Embedded) -> io::Result<bool>
 pub async fn promote(standby: &Embedded) -> io::Result<()> {
     let (programs, account) = installed().map_err(io::Error::other)?;
     let data = standby.folder.path().join("home").join(DATA).display().to_string();
-    let mut args = account.through();
-    args.extend([path(&programs, CONTROL), "promote".to_owned(), "--pgdata".to_owned(), data]);
+    let mut args = account.run_as_prefix();
+    args.extend([path(&programs, PG_CTL), "promote".to_owned(), "--pgdata".to_owned(), data]);
     let mut command = Command::from(clean_env::command(&args[0]));
     // The account may not be allowed into the folder in which Locklab was started.
     let command = command.args(&args[1..]).current_dir("/").stdin(Stdio::null());
