@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use super::{
     HoldTimes, MILLIS_MAX, Options, Skipped, cell_error,
     heading::{self, Rank, UnitHint},
-    number::{self, Mark, Value, is_gap},
+    number::{self, Mark, Value, is_missing_value},
     quote,
     rows::NO_DELIMITER,
     unit::Unit,
@@ -86,7 +86,7 @@ impl Column {
         for (line, cell) in &self.cells {
             let value = match cell {
                 Ok(value) => value,
-                Err(text) if is_gap(text) => {
+                Err(text) if is_missing_value(text) => {
                     self.skipped.add("no value", 1);
                     continue;
                 }

@@ -4,11 +4,12 @@ use super::{quote, unit::Unit};
 
 const DURATION: &str = "duration durations elapsed latency took dur runtime dauer laufzeit durée";
 /// Words that name a duration when `time` follows.
-const TIMED: &str = "run running response execution exec processing wall lock job task work";
+const TIME_PREFIX_WORDS: &str =
+    "run running response execution exec processing wall lock job task work";
 /// Words for numbers that are never durations.
 const LABELS: &str = "id index row status code bytes size port pid timestamp epoch unix date year";
 /// Words for numbers that are rarely measured durations.
-const OTHER: &str =
+const NON_DURATION_WORDS: &str =
     "count thread threads start end at since until threshold ttl limit timeout retries";
 /// Units that are not supported, and must not be taken for milliseconds.
 const UNSUPPORTED: &str = "ps cs ds tick ticks cycles jiffies d day days weeks";
@@ -75,11 +76,11 @@ pub(super) fn rank(heading: &str) -> Rank {
     };
     if words.last().is_some_and(|word| is_in(LABELS, word)) {
         Rank::Label
-    } else if has(OTHER) || has("timestamp epoch unix") {
+    } else if has(NON_DURATION_WORDS) || has("timestamp epoch unix") {
         Rank::Numeric
     } else if has("held haltezeit") || words.iter().any(is_hold) {
         Rank::Hold
-    } else if has(DURATION) || (has(TIMED) && has("time")) {
+    } else if has(DURATION) || (has(TIME_PREFIX_WORDS) && has("time")) {
         Rank::Duration
     } else if has_unit && !has("per") && !heading.contains('/') {
         Rank::Unit

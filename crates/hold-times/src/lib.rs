@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 /// The size of the largest file that is read.
 pub const BYTES_MAX: usize = 32 << 20;
 const LINES_MAX: usize = 2_000_000;
-const SHRINK: &str = "Keep only the heading and a random sample of the rows. To shrink k6 output, \
+const TOO_LARGE_HINT: &str = "Keep only the heading and a random sample of the rows. To shrink k6 output, \
                       filter it with `grep -E 'metric_name|http_req_duration'`";
 /// The longest hold time: a day.
 const MILLIS_MAX: f64 = 86_400_000.0;
@@ -81,7 +81,7 @@ impl Skipped {
 /// The file is too large, invalid or ambiguous.
 pub fn parse(bytes: &[u8], options: Options<'_>) -> Result<HoldTimes, String> {
     if bytes.len() > BYTES_MAX {
-        return Err(format!("the file is larger than {} MiB. {SHRINK}", BYTES_MAX >> 20));
+        return Err(format!("the file is larger than {} MiB. {TOO_LARGE_HINT}", BYTES_MAX >> 20));
     }
     let text = encoding::decode(bytes)?;
     if text.as_bytes().chunks_exact(LINE_BYTES_MAX).any(|chunk| !chunk.contains(&b'\n')) {

@@ -34,7 +34,7 @@ pub(super) fn is_number(cell: &str) -> bool {
 }
 
 /// Whether a cell is empty, or a marker for a missing value.
-pub(super) fn is_gap(cell: &str) -> bool {
+pub(super) fn is_missing_value(cell: &str) -> bool {
     let markers =
         ["", "-", "–", "—", "nan", "na", "n/a", "#n/a", "null", "none", "nil", "undefined", "\\n"];
     markers.iter().any(|marker| cell.eq_ignore_ascii_case(marker))

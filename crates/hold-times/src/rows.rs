@@ -3,7 +3,7 @@
 use super::{
     Options, SAMPLE_ROWS, cell_error,
     heading::{self, Rank},
-    number::{self, is_gap, is_number, trim},
+    number::{self, is_missing_value, is_number, trim},
     unit::Unit,
 };
 
@@ -38,7 +38,7 @@ impl<'a> Row<'a> {
         let first = self.cell(0);
         let is_id = self.cells.len() > 1 && first.strip_prefix('#').is_some_and(is_number);
         let is_error = !first.contains(' ') && first.ends_with(['!', '?']);
-        first.starts_with('#') && !is_gap(first) && !is_id && !is_error
+        first.starts_with('#') && !is_missing_value(first) && !is_id && !is_error
     }
 
     pub fn is_data(&self) -> bool {

@@ -2,11 +2,11 @@
 //! summary rows.
 
 use super::{
-    LINES_MAX, MILLIS_MAX, Options, SHRINK, cell_error,
+    LINES_MAX, MILLIS_MAX, Options, TOO_LARGE_HINT, cell_error,
     column::Column,
     failure::Marker,
     heading::{self, Rank, UnitHint},
-    number::{self, is_gap, is_number},
+    number::{self, is_missing_value, is_number},
     quote,
     rows::{self, DELIMITERS, NO_DELIMITER, Row},
     unit::Unit,
@@ -36,7 +36,7 @@ pub(super) fn read(text: &str, options: Options<'_>) -> Result<Column, String> {
     let mut statistics = 0;
     rows::for_each(text, delimiter, |row| {
         if row.line > LINES_MAX {
-            return Err(format!("Locklab reads at most {LINES_MAX} lines. {SHRINK}"));
+            return Err(format!("Locklab reads at most {LINES_MAX} lines. {TOO_LARGE_HINT}"));
         }
         let cell = match units {
             Some(units) if row.cell(index).ends_with(char::is_numeric) => {
@@ -103,7 +103,7 @@ fn is_word(cell: &str) -> bool {
     let is_numeric = cell
         .trim_start_matches(['-', '−', '+', '.', '<', '>', '~', '$', '('])
         .starts_with(char::is_numeric);
-    !is_numeric && !is_gap(cell) && !is_number(cell)
+    !is_numeric && !is_missing_value(cell) && !is_number(cell)
 }
 
 fn is_unit(cell: &str) -> bool {
@@ -191,7 +191,8 @@ impl<'a> Layout<'a> {
         let name = self.name(index);
         let rows = self.body.iter().filter(|row| !row.is_comment());
         let rows = rows.filter(|row| !matches!(self.label(row), Label::Total));
-        let cells: Vec<_> = rows.map(|row| row.cell(index)).filter(|it| !is_gap(it)).collect();
+        let cells: Vec<_> =
+            rows.map(|row| row.cell(index)).filter(|it| !is_missing_value(it)).collect();
         let is_clock = |cell: &&str| cell.contains(':') && cell.split(':').all(is_number);
         // The times of day in a log ascend.
         let is_time_of_day = ["", "time", "timestamp", "zeit"].contains(&&*name.to_lowercase())
