@@ -79,7 +79,7 @@ impl Lab {
         Box::pin(async move {
             let exporter = Arc::new(Exporter::default());
             let faults = Arc::new(FaultMetrics::new(exporter.registry()));
-            let Servers { backends, places, reach, embedded } =
+            let Servers { backends, display_addresses, reach, embedded } =
                 servers::open(config, &exporter).await?;
             let (releases, release_task) = release::channel();
             let (recorder, recording) = recorder::channel(config.history > 0, exporter.registry());
@@ -130,7 +130,7 @@ impl Lab {
                 backends,
                 exporter,
                 faults,
-                servers: places,
+                servers: display_addresses,
                 reach,
                 embedded,
                 release_task: tokio::spawn(release_task.run(closing.clone())),

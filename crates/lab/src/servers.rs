@@ -62,7 +62,7 @@ impl Endpoint {
     }
 
     /// The address of an embedded Redis that has replicas.
-    fn watched(SentinelGroup { servers, url }: SentinelGroup) -> Self {
+    fn of_sentinel_group(SentinelGroup { servers, url }: SentinelGroup) -> Self {
         let embedded = servers.into_iter().map(Arc::new).collect();
         Self { display_url: url.clone(), url, embedded }
     }
@@ -102,7 +102,7 @@ fn started(
 pub(super) struct Servers {
     pub(super) backends: Backends,
     /// The address of each kind of server, to be shown.
-    pub(super) places: Vec<(Backend, String)>,
+    pub(super) display_addresses: Vec<(Backend, String)>,
     /// Environment variables for a process that uses the same servers. They may hold passwords.
     pub(super) reach: Vec<(&'static str, String)>,
     /// The embedded servers, that of the stock first.
@@ -132,7 +132,7 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
         database(config, exporter, Dialect::MySql),
     )?;
     let ((redlock, nodes), (etcd, members), (zookeeper, ensemble), postgres, mysql) = others;
-    let mut places = Vec::new();
+    let mut display_addresses = Vec::new();
     let mut reach = Vec::new();
     let mut embedded = Vec::new();
     for (backend, variable, endpoint) in [
@@ -144,7 +144,7 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
         (Backend::MySql, "MYSQL_URL", mysql.1),
     ] {
         if !endpoint.url.is_empty() {
-            places.push((backend, endpoint.display_url));
+            display_addresses.push((backend, endpoint.display_url));
             reach.push((variable, endpoint.url));
         }
         embedded.extend(endpoint.embedded.into_iter().map(|server| (backend, server)));
@@ -155,11 +155,12 @@ pub(super) async fn open(config: &Config, exporter: &Exporter) -> Result<Servers
     let is_private = |backend: &Backend| {
         !config.uses_url_flags() || embedded.iter().any(|(it, _)| it == backend)
     };
-    let private = places.iter().map(|(backend, _)| *backend).filter(is_private).collect();
+    let private =
+        display_addresses.iter().map(|(backend, _)| *backend).filter(is_private).collect();
     let lock_prefix = config.lock_prefix.clone();
     let backends =
         Backends { redis, redlock, etcd, zookeeper, postgres, mysql, private, lock_prefix };
-    Ok(Servers { backends, places, reach, embedded })
+    Ok(Servers { backends, display_addresses, reach, embedded })
 }
 
 /// Connects to the Redis of the stock, or starts an embedded one.
@@ -170,8 +171,12 @@ async fn redis(
     let endpoint = match Endpoint::named(config.redis_url.as_slice()) {
         Some(endpoint) => endpoint,
         None => match config.embedded_redis().ok_or(LabError::Embed)? {
-            Embed::Sentinel => Endpoint::watched(locklab_embedded::sentinel::start().await?),
-            Embed::Cluster => Endpoint::watched(locklab_embedded::cluster::start().await?),
+            Embed::Sentinel => {
+                Endpoint::of_sentinel_group(locklab_embedded::sentinel::start().await?)
+            }
+            Embed::Cluster => {
+                Endpoint::of_sentinel_group(locklab_embedded::cluster::start().await?)
+            }
             _ => Endpoint::of_redis(vec![locklab_embedded::redis::start().await?]),
         },
     };
