@@ -95,7 +95,7 @@ pub static FAULT_PATTERN: LazyLock<String> = LazyLock::new(|| {
 });
 
 /// What may follow the digits of a pause: a pattern can bound nothing else.
-const PLAIN: [&str; 4] = ["", "us", "ms", "s"];
+const PAUSE_UNITS: [&str; 4] = ["", "us", "ms", "s"];
 
 /// The text is not a valid fault; [`FAULT_VALID`] says what is.
 #[derive(Debug, thiserror::Error)]
@@ -113,7 +113,9 @@ impl FromStr for Fault {
             None if action == "drop-reply" && step.has_reply() => Action::DropReply,
             None if action == "skip" && step == Step::LockRow => Action::Skip,
             Some(("pause", length)) => Some(length)
-                .filter(|it| PLAIN.contains(&it.trim_start_matches(|it: char| it.is_ascii_digit())))
+                .filter(|it| {
+                    PAUSE_UNITS.contains(&it.trim_start_matches(|it: char| it.is_ascii_digit()))
+                })
                 .and_then(|length| duration::parse(length, BareUnit::Millis))
                 .filter(|length| *length <= PAUSE_MAX)
                 .map(Action::Pause)

@@ -34,7 +34,7 @@ impl Tag {
         not(any(feature = "etcd", feature = "zookeeper", feature = "sql")),
         allow(dead_code, reason = "Redis compares tags in a script")
     )]
-    pub(crate) fn ending(token: &str) -> Option<Self> {
+    pub(crate) fn from_token_suffix(token: &str) -> Option<Self> {
         let tag = token.get(token.len().checked_sub(TAG_LEN)?..)?;
         u32::from_str_radix(tag.strip_prefix(TAG_MAGIC)?, 16).ok().map(Self)
     }
@@ -139,9 +139,9 @@ mod tests {
         assert_ne!(tag("shop", "shoe"), tag("shop", "Shoe"));
         assert_ne!(tag("a", "b:p"), tag("ab", ":p"));
         let token = OwnerToken::random().tagged(Some(tag("shop", "shoe")));
-        assert_eq!(Tag::ending(token.as_str()), Some(tag("shop", "shoe")));
+        assert_eq!(Tag::from_token_suffix(token.as_str()), Some(tag("shop", "shoe")));
         for untagged in ["", "10cb", "0123456789abcdef0123456789abcdef", "üüüüüüü."] {
-            assert_eq!(Tag::ending(untagged), None, "{untagged}");
+            assert_eq!(Tag::from_token_suffix(untagged), None, "{untagged}");
         }
     }
 

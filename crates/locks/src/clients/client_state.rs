@@ -47,7 +47,7 @@ pub(super) struct ClientState {
     /// The result of the last health probe.
     pub(super) status: watch::Sender<ServerStatus>,
     /// Consecutive access denials; 0 unless access is currently denied.
-    refusals: AtomicU32,
+    consecutive_denials: AtomicU32,
     /// Whether the next probe must check permissions: at startup, and after a denial.
     #[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
     pub(super) needs_full_check: std::sync::atomic::AtomicBool,
@@ -66,7 +66,7 @@ impl ClientState {
             metrics,
             probe_trigger: Notify::default(),
             status,
-            refusals: AtomicU32::default(),
+            consecutive_denials: AtomicU32::default(),
             #[cfg(any(feature = "etcd", feature = "redis", feature = "zookeeper"))]
             needs_full_check: true.into(),
             #[cfg(feature = "sql")]
@@ -83,7 +83,7 @@ impl ClientState {
     /// # Errors
     /// The circuit is open, so the command may not be sent.
     pub(super) fn check_circuit(&self) -> Result<(), BackendError> {
-        if self.refusals.load(Ordering::Relaxed) > 0 {
+        if self.consecutive_denials.load(Ordering::Relaxed) > 0 {
             // Access may have been restored, so request a probe.
             self.probe_trigger.notify_one();
         }
@@ -125,7 +125,9 @@ impl ClientState {
         let (pause, min_delay) = match &*self.status.borrow() {
             ServerStatus::Fit | ServerStatus::Unfit(_) => (PROBE_INTERVAL, Duration::ZERO),
             ServerStatus::Away(_) => (RECONNECT_INTERVAL, Duration::ZERO),
-            ServerStatus::Refusing(_) => denied_backoff(self.refusals.load(Ordering::Relaxed)),
+            ServerStatus::Refusing(_) => {
+                denied_backoff(self.consecutive_denials.load(Ordering::Relaxed))
+            }
         };
         let on_demand = async {
             time::sleep(min_delay).await;
@@ -141,11 +143,13 @@ impl ClientState {
 
     /// Publishes a probe result, and logs it if the status changed.
     pub(super) fn publish_status(&self, new_status: ServerStatus) {
-        let refusals = match &new_status {
-            ServerStatus::Refusing(_) => self.refusals.load(Ordering::Relaxed).saturating_add(1),
+        let consecutive_denials = match &new_status {
+            ServerStatus::Refusing(_) => {
+                self.consecutive_denials.load(Ordering::Relaxed).saturating_add(1)
+            }
             _ => 0,
         };
-        self.refusals.store(refusals, Ordering::Relaxed);
+        self.consecutive_denials.store(consecutive_denials, Ordering::Relaxed);
         self.metrics.up.set(f64::from(u8::from(new_status.is_healthy())));
         let backend = self.name();
         let previous = self.status.send_replace(new_status.clone());
@@ -170,8 +174,8 @@ impl ClientState {
 
 /// The jittered exponential backoff after `refusals` denials, and a capped one that applies while
 /// callers are trying to send commands. Jitter keeps processes from retrying in lockstep.
-pub(super) fn denied_backoff(refusals: u32) -> (Duration, Duration) {
-    let doubled = DENIED_BACKOFF * 2_u32.pow(refusals.saturating_sub(1).min(10));
+pub(super) fn denied_backoff(consecutive_denials: u32) -> (Duration, Duration) {
+    let doubled = DENIED_BACKOFF * 2_u32.pow(consecutive_denials.saturating_sub(1).min(10));
     let jitter = 0.5 + RandomSource::default().draw::<f64>() / 2.0;
     let pause = doubled.min(DENIED_BACKOFF_MAX).mul_f64(jitter);
     (pause, pause.min(DENIED_BACKOFF_ON_DEMAND))
@@ -197,7 +201,7 @@ impl ClientState {
 #[cfg(feature = "sql")]
 impl ClientState {
     /// Records that the backend rejected a write because it is full, and its message.
-    pub(super) fn remember_full(&self, reason: Arc<str>) {
+    pub(super) fn record_out_of_space(&self, reason: Arc<str>) {
         *self.full.lock() = Some((time::Instant::now(), reason));
     }
 

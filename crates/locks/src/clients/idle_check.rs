@@ -20,12 +20,12 @@ pub(super) struct IdleCheck {
     /// The client's request timeout.
     timeout: Duration,
     /// When the last ping was sent that timed out.
-    unanswered: Mutex<Option<Instant>>,
+    last_ping_timeout: Mutex<Option<Instant>>,
 }
 
 impl IdleCheck {
     pub(super) fn new(timeout: Duration) -> Self {
-        Self { timeout, unanswered: Mutex::default() }
+        Self { timeout, last_ping_timeout: Mutex::default() }
     }
 
     /// Whether a connection may be reused. The server last `replied` on it at that time, and opening
@@ -36,15 +36,15 @@ impl IdleCheck {
         handshake: Duration,
         ping: impl Future<Output = bool>,
     ) -> bool {
-        if self.unanswered.lock().is_some_and(|sent| replied < sent) {
+        if self.last_ping_timeout.lock().is_some_and(|sent| replied < sent) {
             return false;
         }
         // A handshake takes several round trips, so a distant server is not mistaken for a drop.
         let limit = (self.timeout / 4).min(PING_TIMEOUT_MAX).max(handshake).min(self.timeout);
         let sent = Instant::now();
         time::timeout(limit, ping).await.unwrap_or_else(|_| {
-            let mut unanswered = self.unanswered.lock();
-            *unanswered = Some(sent).max(*unanswered);
+            let mut last_ping_timeout = self.last_ping_timeout.lock();
+            *last_ping_timeout = Some(sent).max(*last_ping_timeout);
             false
         })
     }

@@ -38,7 +38,7 @@ impl Subscription {
     }
 
     /// Lets the waiter share what others have seen of the lease.
-    pub(crate) fn sharing(self, watch: Arc<Watch>) -> Self {
+    pub(crate) fn with_watch(self, watch: Arc<Watch>) -> Self {
         Self { watch, ..self }
     }
 

@@ -5,7 +5,7 @@ use url::Url;
 
 /// Parameters of other clients that ask for a protection that this client lacks, and what is then
 /// not checked. Case, `_` and `-` differ between clients, and are ignored in names.
-const PROTECTIONS: [(&str, &str); 5] = [
+const UNSUPPORTED_SECURITY_PARAMS: [(&str, &str); 5] = [
     ("require_auth", "the server may choose any authentication method. Use sslmode=verify-full"),
     ("gssencmode", "GSSAPI does not encrypt the connection. Use sslmode=verify-full"),
     (
@@ -24,10 +24,11 @@ const PROTECTIONS: [(&str, &str); 5] = [
 /// Values with which such a parameter requires nothing.
 const OPTIONAL: [&str; 4] = ["", "disable", "allow", "prefer"];
 
-/// The entry of [`PROTECTIONS`] that a parameter asks for.
+/// The entry of [`UNSUPPORTED_SECURITY_PARAMS`] that a parameter asks for.
 fn protection(name: &str, value: &str) -> Option<(&'static str, &'static str)> {
     let plain = |name: &str| name.to_lowercase().replace(['_', '-'], "");
-    let found = PROTECTIONS.into_iter().find(|(known, _)| plain(known) == plain(name));
+    let found =
+        UNSUPPORTED_SECURITY_PARAMS.into_iter().find(|(known, _)| plain(known) == plain(name));
     found.filter(|_| !OPTIONAL.contains(&&*value.to_lowercase()))
 }
 
@@ -36,7 +37,7 @@ fn protection(name: &str, value: &str) -> Option<(&'static str, &'static str)> {
 ///
 /// # Errors
 /// A parameter that is not known here is about TLS. To ignore it might leave out what it asks for.
-pub(super) fn only_known(mut url: Url, known: &[&str]) -> Result<Url, &'static str> {
+pub(super) fn retain_known_params(mut url: Url, known: &[&str]) -> Result<Url, &'static str> {
     let all = url.query_pairs().into_owned();
     // A parameter with several values names one of them in brackets: `options[search_path]`.
     let bare = |name: &str| name.split('[').next().is_some_and(|name| known.contains(&name));

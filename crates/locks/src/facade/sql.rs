@@ -35,7 +35,7 @@ impl Locks {
     /// The URL is not valid.
     #[cfg(feature = "postgres")]
     pub async fn postgres_advisory(url: &str) -> Result<Self, InvalidUrl> {
-        Self::of_sessions::<Advisory>(Dialect::Postgres, url).await
+        Self::connect_session_lock::<Advisory>(Dialect::Postgres, url).await
     }
 
     /// Creates [`mysql-lock`](crate::lock::mysql_lock) locks, which last as long as their
@@ -56,10 +56,10 @@ impl Locks {
     /// The URL is not valid.
     #[cfg(feature = "mysql")]
     pub async fn mysql_lock(url: &str) -> Result<Self, InvalidUrl> {
-        Self::of_sessions::<MySqlNamedLock>(Dialect::MySql, url).await
+        Self::connect_session_lock::<MySqlNamedLock>(Dialect::MySql, url).await
     }
 
-    async fn of_sessions<W: SessionLockSql + 'static>(
+    async fn connect_session_lock<W: SessionLockSql + 'static>(
         dialect: Dialect,
         url: &str,
     ) -> Result<Self, InvalidUrl> {

@@ -26,7 +26,7 @@ use crate::lock::{Claim, Lock, ReleaseOutcome};
 /// expire.
 const CLAIMS_MAX: usize = 8_192;
 /// The limit of concurrent commands, which prevents a burst after an outage.
-const SENDING_MAX: usize = 64;
+const IN_FLIGHT_MAX: usize = 64;
 /// How often the answer "you are not the holder" is checked again; see
 /// [`Orphan::may_be_in_flight`].
 const CHECKS_MAX: u32 = 6;
@@ -145,7 +145,7 @@ impl ReleaseTask {
     /// Dropping the future leaves the claims that are still in the queue to expire.
     pub async fn run(mut self, closing: CancellationToken) {
         let tracker = TaskTracker::new();
-        let sending = Arc::new(Semaphore::new(SENDING_MAX));
+        let sending = Arc::new(Semaphore::new(IN_FLIGHT_MAX));
         let in_flight = Arc::new(Semaphore::new(CLAIMS_MAX));
         loop {
             let orphan = match closing.run_until_cancelled(self.0.recv()).await {

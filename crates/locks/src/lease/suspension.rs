@@ -14,7 +14,7 @@ use tokio::time::{self, Duration, Instant};
 const POLL_INTERVAL: Duration = Duration::from_secs(1);
 /// The shortest suspend that counts, in ns. Smaller differences are noise from reading two clocks
 /// one after the other.
-const SHORTEST_NS: u64 = 10_000_000;
+const SUSPEND_MIN_NS: u64 = 10_000_000;
 
 /// The source of system suspend time: the system clocks, or a [simulation](Self::simulated).
 #[derive(Debug, Clone, Default)]
@@ -85,21 +85,21 @@ impl Suspension {
 
 /// For how long this machine has been suspended, in ns.
 fn total_ns() -> u64 {
-    static KNOWN: AtomicU64 = AtomicU64::new(0);
+    static CACHED_TOTAL_NS: AtomicU64 = AtomicU64::new(0);
     static MEASURED_AT: AtomicU64 = AtomicU64::new(0);
     // Every deadline check comes here. Within one tick, the machine cannot have been suspended.
     let tick = clock_tick();
     if tick != Some(MEASURED_AT.load(Ordering::Acquire)) {
-        measure(&KNOWN);
+        measure(&CACHED_TOTAL_NS);
         MEASURED_AT.store(tick.unwrap_or_default(), Ordering::Release);
     }
-    KNOWN.load(Ordering::Relaxed)
+    CACHED_TOTAL_NS.load(Ordering::Relaxed)
 }
 
 /// Updates the known total, if the clocks show a suspend.
 fn measure(total_ns: &AtomicU64) {
     let known = total_ns.load(Ordering::Relaxed);
-    let is_new = |total: &u64| total.abs_diff(known) >= SHORTEST_NS;
+    let is_new = |total: &u64| total.abs_diff(known) >= SUSPEND_MIN_NS;
     // A process pause between the two clock reads inflates the total, so take the smaller of two
     // samples.
     let total = Some(suspended_ns_from_clocks())

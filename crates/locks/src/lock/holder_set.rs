@@ -293,7 +293,7 @@ impl Waitable for HolderSet {
         let subscription = self.redis.subscriber().subscribe(&channel).await?;
         Ok(Some(match self.mode {
             // The time left depends on the owner, so no waiter can poll on behalf of the others.
-            Mode::Reentrant(_) => subscription.sharing(Arc::default()),
+            Mode::Reentrant(_) => subscription.with_watch(Arc::default()),
             _ => subscription,
         }))
     }

@@ -9,7 +9,7 @@ use tokio::time::Duration;
 use crate::{error::BackendError, name::Name, token::OwnerToken};
 
 /// How many characters of a holder's token are shown.
-const SHOWN: usize = 6;
+const TOKEN_PREFIX_LEN: usize = 6;
 
 /// A holder's identity in the backend.
 #[derive(Clone, PartialEq, Eq, Hash)]
@@ -27,7 +27,7 @@ impl fmt::Display for Owner {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Token(token) => {
-                let shown = SHOWN.min(token.chars().count() / 2);
+                let shown = TOKEN_PREFIX_LEN.min(token.chars().count() / 2);
                 write!(f, "{}…", token.chars().take(shown).collect::<String>())
             }
             Self::Session(id) => write!(f, "session {id}"),

@@ -110,7 +110,7 @@ impl Waitable for ProcessMutex {
         waiters.count += 1;
         let membership = Membership { table: Arc::clone(&self.0), name: name.clone() };
         let subscription = Subscription::new(Arc::clone(&waiters.released), membership);
-        Ok(Some(subscription.sharing(Arc::clone(&waiters.watch))))
+        Ok(Some(subscription.with_watch(Arc::clone(&waiters.watch))))
     }
 
     async fn time_left(&self, name: &Name) -> Result<Option<Duration>, BackendError> {

@@ -265,7 +265,7 @@ impl SessionLockSql for MySqlNamedLock {
         ttl: Duration,
         wait: Option<Duration>,
     ) -> Result<Option<i64>, BackendError> {
-        session.expire_when_silent(ttl);
+        session.set_idle_timeout(ttl);
         match wait {
             Some(wait) => wait_for(session, name, tag, wait).await,
             None => {
@@ -295,7 +295,7 @@ impl SessionLockSql for MySqlNamedLock {
     }
 
     async fn guard(session: &mut Session, name: &String) -> Result<bool, BackendError> {
-        session.expire_when_silent(Duration::ZERO);
+        session.set_idle_timeout(Duration::ZERO);
         let sql = "SELECT CAST(GET_LOCK(?, 0) AS SIGNED)";
         let guard = guard_name(name);
         let rows: Vec<(Option<i64>,)> =

@@ -72,7 +72,7 @@ use crate::{
 pub struct Advisory;
 
 /// The sessions that hold advisory locks of this database, or wait for them.
-const ALL: &str = "FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 \
+const FROM_ADVISORY_LOCKS: &str = "FROM pg_locks WHERE locktype = 'advisory' AND objsubid = 1 \
                        AND database = (SELECT oid FROM pg_database \
                                        WHERE datname = current_database())";
 /// The key of a lock. `pg_locks` has its upper and its lower half in two columns.
@@ -143,7 +143,8 @@ impl SessionLockSql for Advisory {
     const RELEASE: &str = "SELECT CAST(CAST(pg_advisory_unlock(?) AS INT) AS BIGINT)";
 
     async fn holders(session: &mut Session, key: &i64) -> Result<Vec<i64>, BackendError> {
-        let sql = format!("SELECT CAST(pid AS BIGINT) {ALL} AND {KEY} = ? AND granted");
+        let sql =
+            format!("SELECT CAST(pid AS BIGINT) {FROM_ADVISORY_LOCKS} AND {KEY} = ? AND granted");
         let rows: Vec<(i64,)> = session.rows(Op::Clear, &sql, &[(*key).into()]).await?;
         Ok(rows.into_iter().map(|(pid,)| pid).collect())
     }
@@ -159,7 +160,7 @@ impl SessionLockSql for Advisory {
         let placeholders = vec!["?"; keys.len()].join(", ");
         let sql = format!(
             "SELECT {KEY}, CAST(MAX(CASE WHEN granted THEN pid END) AS BIGINT), \
-             COUNT(CASE WHEN granted THEN NULL ELSE 1 END) {ALL} AND {KEY} IN ({placeholders}) GROUP BY 1"
+             COUNT(CASE WHEN granted THEN NULL ELSE 1 END) {FROM_ADVISORY_LOCKS} AND {KEY} IN ({placeholders}) GROUP BY 1"
         );
         let values: Vec<Value<'_>> = keys.iter().map(|key| (*key).into()).collect();
         let rows: Vec<(i64, Option<i64>, i64)> = session.rows(Op::Look, &sql, &values).await?;
@@ -171,7 +172,9 @@ impl SessionLockSql for Advisory {
     }
 
     async fn end(session: &mut Session, key: &i64, id: i64) -> Result<(), BackendError> {
-        let sql = format!("SELECT pg_terminate_backend(pid) {ALL} AND {KEY} = ? AND pid = ?");
+        let sql = format!(
+            "SELECT pg_terminate_backend(pid) {FROM_ADVISORY_LOCKS} AND {KEY} = ? AND pid = ?"
+        );
         let values = [(*key).into(), id.into()];
         session.change(Duration::ZERO, Op::Clear, &sql, &values).await.map(|_| ())
     }

@@ -206,7 +206,7 @@ struct OpenSession {
     /// The longest ttl of its claims.
     ttl: Duration,
     /// Whether a reset may be about to end the session, so that it must not go back to the pool.
-    is_targeted: bool,
+    is_eviction_pending: bool,
     _permit: Option<Permit>,
 }
 
@@ -215,18 +215,18 @@ impl OpenSession {
     async fn release<W: SessionLockSql>(&mut self, claim: &Claim) -> Result<bool, BackendError> {
         let key = W::key(&claim.name);
         let (was_held, is_guarded) = W::release(&mut self.session, &key, tag(claim)).await?;
-        self.is_targeted |= is_guarded;
+        self.is_eviction_pending |= is_guarded;
         Ok(was_held)
     }
 
     /// Lets the connection go back to the pool on drop, if that is safe. Otherwise it is closed.
     fn settle(&mut self) {
-        self.session.holds(self.locks > 0 || self.is_targeted);
+        self.session.holds(self.locks > 0 || self.is_eviction_pending);
     }
 }
 
 fn tag(claim: &Claim) -> Option<Tag> {
-    Tag::ending(claim.token.as_str())
+    Tag::from_token_suffix(claim.token.as_str())
 }
 
 /// A lock that a database session holds.
@@ -386,11 +386,11 @@ impl<W: SessionLockSql + 'static> Lock for SessionLock<W> {
     }
 
     async fn clear(&self, name: &Name) -> Result<(), BackendError> {
-        self.end_holders(name, None).await
+        self.terminate_holders(name, None).await
     }
 
     async fn evict(&self, name: &Name, eviction: Eviction<'_>) -> Result<(), BackendError> {
-        self.end_holders(name, Some(eviction)).await
+        self.terminate_holders(name, Some(eviction)).await
     }
 
     fn holders(&self) -> Option<&dyn Holders> {

@@ -187,7 +187,7 @@ mod tests {
                 return Err(BackendError::Unavailable { backend: "stub", cause: "".into() });
             }
             let subscription = Subscription::new(Arc::clone(&self.releases), ());
-            Ok(Some(subscription.sharing(Arc::clone(&self.watch))))
+            Ok(Some(subscription.with_watch(Arc::clone(&self.watch))))
         }
 
         async fn time_left(&self, _: &Name) -> Result<Option<Duration>, BackendError> {

@@ -15,7 +15,7 @@ use super::{
 };
 use crate::clients::{
     tls::{InvalidFiles, TlsFiles},
-    url_params::only_known,
+    url_params::retain_known_params,
 };
 
 const SENTINEL: &str = "redis+sentinel://";
@@ -139,7 +139,7 @@ impl Address {
             "unix" | "redis+unix" | "valkey+unix" => &["db", "user", "pass", "protocol"],
             _ => return Err(Malformed("unsupported scheme")),
         };
-        let url = only_known(url, known).map_err(Malformed)?;
+        let url = retain_known_params(url, known).map_err(Malformed)?;
         let protocol = url.query_pairs().find(|(name, _)| name == "protocol");
         if protocol.is_some_and(|(_, it)| !["2", "resp2", "3", "resp3"].contains(&&*it)) {
             return Err(Malformed("the protocol must be resp2 or resp3"));

@@ -69,7 +69,7 @@ const REPLIES: [(&str, ServerErrorClass, &str); 27] = [
 /// A reply's class, and its message with the fix. `None` if the reply concerns only the command.
 pub(super) fn of_reply(message: &str) -> Option<(ServerErrorClass, String)> {
     let begins = |message: &str, prefix: &str| match prefix.strip_prefix("ERR ") {
-        Some(phrase) => plain(message).contains(phrase),
+        Some(phrase) => normalize_message(message).contains(phrase),
         None => message
             .strip_prefix(prefix)
             .is_some_and(|rest| rest.is_empty() || rest.starts_with(' ')),
@@ -90,7 +90,7 @@ pub(super) fn of_reply(message: &str) -> Option<(ServerErrorClass, String)> {
 }
 
 /// Normalizes a reply's spelling and quoting.
-pub(super) fn plain(message: &str) -> String {
+pub(super) fn normalize_message(message: &str) -> String {
     message.to_lowercase().replace('`', "'")
 }
 

@@ -52,7 +52,7 @@ pub struct RedisKey<'a, T> {
 enum Tag<'a> {
     Untagged,
     /// The beginning of the owner.
-    OfOwner,
+    OwnerPrefix,
     /// The beginning of another name, with whose keys this one is used together.
     Of(&'a str),
 }
@@ -69,7 +69,7 @@ impl<T: fmt::Display> fmt::Display for RedisKey<'_, T> {
                 f.write_str(kind)?;
                 owner.fmt(f)
             }
-            Tag::OfOwner => {
+            Tag::OwnerPrefix => {
                 let owner = owner.to_string();
                 let tag = slots::tag(&owner);
                 match &owner[tag.len()..] {
@@ -100,7 +100,7 @@ impl RedisClient {
     /// braces are at the same node.
     #[must_use]
     pub fn key<T: fmt::Display>(&self, kind: &'static str, owner: T) -> RedisKey<'_, T> {
-        let tag = if self.is_cluster() { Tag::OfOwner } else { Tag::Untagged };
+        let tag = if self.is_cluster() { Tag::OwnerPrefix } else { Tag::Untagged };
         RedisKey { prefix: &self.prefix.0, kind, tag, owner }
     }
 
@@ -126,9 +126,9 @@ mod tests {
     fn keys_of_a_name_share_a_hash_tag() {
         let key = |tag, owner| RedisKey { prefix: "shop:", kind: "lock:", tag, owner }.to_string();
         assert_eq!(key(Tag::Untagged, "p:red"), "shop:lock:p:red");
-        assert_eq!(key(Tag::OfOwner, "p"), "shop:lock:{p}");
-        assert_eq!(key(Tag::OfOwner, "p:red"), "shop:lock:{p}:red");
-        assert_eq!(key(Tag::OfOwner, ""), "shop:lock:");
+        assert_eq!(key(Tag::OwnerPrefix, "p"), "shop:lock:{p}");
+        assert_eq!(key(Tag::OwnerPrefix, "p:red"), "shop:lock:{p}:red");
+        assert_eq!(key(Tag::OwnerPrefix, ""), "shop:lock:");
         assert_eq!(key(Tag::Of("p:red"), "0f:k"), "shop:lock:{p}/0f:k");
     }
 

@@ -48,19 +48,19 @@ pub(super) struct ConnectionManager {
     pub(super) client_state: Arc<ClientState>,
     /// Signals to the supervisor that the address now reaches a different server.
     pub(super) has_moved: Arc<AtomicBool>,
-    refusal: Arc<Mutex<Option<Refusal>>>,
+    refusal: Arc<Mutex<Option<ConnectBackoff>>>,
     idle_check: Arc<IdleCheck>,
     /// The commands that only some callers send, and that this user may not send.
     pub(super) denied: Arc<Mutex<Vec<Denied>>>,
 }
 
 /// The server accepted the shared connection, and refuses further ones.
-struct Refusal {
+struct ConnectBackoff {
     why: Arc<str>,
     /// How often the server has refused, counted once per backoff delay.
     count: u32,
     /// When the backoff ends.
-    ends: Instant,
+    backoff_until: Instant,
 }
 
 impl ConnectionManager {
@@ -118,7 +118,7 @@ impl ConnectionManager {
     ) -> Result<T, ConnectError> {
         self.admit(&ServerId::default())?;
         if let Some(refusal) = &*self.refusal.lock()
-            && Instant::now() < refusal.ends
+            && Instant::now() < refusal.backoff_until
         {
             return Err(ConnectError::Refused(Arc::clone(&refusal.why)));
         }
@@ -141,11 +141,12 @@ impl ConnectionManager {
                 tracing::warn!(backend, reason = %reason, "backend rejects new connections");
                 1
             }
-            Some(previous) if now < previous.ends => return,
+            Some(previous) if now < previous.backoff_until => return,
             Some(previous) => previous.count.saturating_add(1),
         };
         let (_, backoff) = denied_backoff(count);
-        *refusal = Some(Refusal { why: Arc::clone(reason), count, ends: now + backoff });
+        *refusal =
+            Some(ConnectBackoff { why: Arc::clone(reason), count, backoff_until: now + backoff });
     }
 }
 

@@ -24,7 +24,7 @@ const EVICTION_RISK: &str = "memory is almost full, and eviction could delete a 
     maxmemory-policy noeviction, or raise maxmemory";
 
 /// What a KeyDB is that takes writes of its own while it replicates those of another server.
-const ACTIVE: &str = "active-replica";
+const ACTIVE_REPLICA_ROLE: &str = "active-replica";
 const WRITABLE_REPLICA: &str = "this replica accepts writes (active-replica), so it could grant a lock \
     that its primary has already granted. Set `active-replica no`, and connect to the primary";
 
@@ -79,7 +79,7 @@ pub(super) async fn probe(
         (None, Ok(_)) if fullness.is_some_and(|it| it > EVICTION_THRESHOLD) && policy.is_some() => {
             (ServerStatus::Unfit(EVICTION_RISK.into()), true)
         }
-        (None, Ok(_)) => match short_of_replicas(replication.as_ref(), replicas) {
+        (None, Ok(_)) => match replica_shortfall(replication.as_ref(), replicas) {
             Some(reason) => (ServerStatus::Unfit(reason.into()), true),
             None => (ServerStatus::Fit, true),
         },
@@ -107,7 +107,7 @@ fn replication(info: &InfoDict) -> Option<Replication> {
 
 /// Why writes could not be confirmed by so many replicas. `None` if they could, or if the server
 /// does not say how many it has.
-fn short_of_replicas(known: Option<&Replication>, required: u32) -> Option<String> {
+fn replica_shortfall(known: Option<&Replication>, required: u32) -> Option<String> {
     let online = known?.replicas;
     (online < required).then(|| {
         format!(
@@ -165,7 +165,7 @@ fn unusable_reason(info: &InfoDict, role: &Role) -> Option<String> {
             "Redis {version} is not supported. Use Redis {VERSION_MIN}.0 or later"
         ));
     }
-    if info_field("role") == ACTIVE {
+    if info_field("role") == ACTIVE_REPLICA_ROLE {
         return Some(WRITABLE_REPLICA.to_owned());
     }
     if CRDT_FIELDS.iter().any(|field| !info_field(field).is_empty()) {
@@ -254,7 +254,8 @@ fn denied(error: RedisError) -> Result<Option<String>, ConnectError> {
         errors::of_error(&error).filter(|(what, _)| *what == ServerErrorClass::AccessDenied);
     // A cluster that lacks ASKING, such as a serverless one, never redirects. It is the last
     // command, so nothing else is missing.
-    let is_missed = |reason: &String| !errors::plain(reason).contains("unknown command 'asking'");
+    let is_missed =
+        |reason: &String| !errors::normalize_message(reason).contains("unknown command 'asking'");
     Ok(class.map(|(_, reason)| reason).filter(is_missed))
 }
 

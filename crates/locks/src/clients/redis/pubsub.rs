@@ -115,7 +115,7 @@ impl Listener {
         let mut backoff = BACKOFF_MIN;
         let mut refusals = 0;
         loop {
-            self.table.wanted().await;
+            self.table.wait_for_subscriber().await;
             self.manager.opened().await;
             let mut was_live = false;
             let Err(error) = self.listen(&mut was_live).await;

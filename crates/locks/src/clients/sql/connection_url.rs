@@ -12,7 +12,7 @@ use sqlx::{
 use url::Url;
 
 use super::Dialect;
-use crate::clients::url_params::only_known;
+use crate::clients::url_params::retain_known_params;
 
 /// What the URL of one kind of database may contain.
 struct UrlSyntax {
@@ -173,7 +173,7 @@ impl UrlSyntax {
         if !self.schemes.contains(&url.scheme()) {
             return Err("unsupported scheme");
         }
-        let url = only_known(url, self.parameters)?;
+        let url = retain_known_params(url, self.parameters)?;
         let has_both = value(&url, &["hostaddr"]).is_some() && url.host_str().is_some();
         match value(&url, MODE) {
             Some(mode) if !self.modes.contains(&mode.as_str()) => Err(self.other_mode),

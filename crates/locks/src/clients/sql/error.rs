@@ -58,7 +58,7 @@ pub(super) const MISSING: &[&str] = &["42P01", "42703", "1146", "1054"];
 const OUT_OF_SPACE: &[&str] = &["53100", "53200", "1021", "1114", "1041"];
 
 /// The server has no room for another connection. Postgres: 53300. MySQL: 1040, 1203 and 1226.
-pub(super) const FULL: &[&str] = &["53300", "1040", "1203", "1226"];
+pub(super) const TOO_MANY_CONNECTIONS: &[&str] = &["53300", "1040", "1203", "1226"];
 
 /// The session lacks a prepared statement of this connection (26000), or has another one's (42P05).
 /// A pooler has begun to share sessions.
@@ -111,9 +111,9 @@ pub(super) fn classify(error: sqlx::Error, client_state: &ClientState) -> Backen
         return client_state.unknown(Kind::Io, cause);
     }
     if is(OUT_OF_SPACE) {
-        client_state.remember_full(out_of_space(&cause));
+        client_state.record_out_of_space(out_of_space(&cause));
     }
-    if [MISSING, OUT_OF_SPACE, FULL, READ_ONLY, BINLOG_FORMAT, FORBIDDEN, NOT_READY]
+    if [MISSING, OUT_OF_SPACE, TOO_MANY_CONNECTIONS, READ_ONLY, BINLOG_FORMAT, FORBIDDEN, NOT_READY]
         .into_iter()
         .any(is)
     {
@@ -203,7 +203,7 @@ pub(super) fn server_status(error: &sqlx::Error, phase: Phase) -> ServerStatus {
     };
     let is = |codes: &[&str]| codes.contains(&code.as_str());
     let with_fix = |fix: &str| format!("{error_message}: {fix}").into();
-    if is(FULL) {
+    if is(TOO_MANY_CONNECTIONS) {
         return ServerStatus::Refusing(with_fix(
             "raise the server's connection limit, or use smaller pools",
         ));

@@ -28,7 +28,7 @@ use tokio::{
 };
 use tokio_util::sync::CancellationToken;
 
-use super::error::{FULL, has_code};
+use super::error::{TOO_MANY_CONNECTIONS, has_code};
 use crate::clients::idle_check::{IDLE_AFTER, IdleCheck};
 
 const IDLE_TIMEOUT: Duration = Duration::from_secs(10 * 60);
@@ -357,7 +357,7 @@ impl<C: Connector> Shared<C> {
         match error {
             sqlx::Error::Io(error) => error.kind() == ErrorKind::ConnectionRefused,
             sqlx::Error::Database(reply) if reply.is_transient_in_connect_phase() => true,
-            _ => has_code(error, FULL) && self.state.lock().slots > 0,
+            _ => has_code(error, TOO_MANY_CONNECTIONS) && self.state.lock().slots > 0,
         }
     }
 

@@ -45,7 +45,7 @@ const ALREADY_EXISTS: &[&str] = &["42P07", "42701", "42710", "23505", "1050", "1
 /// 10.2. These do not know the table `check_constraints` either.
 const NO_CHECK_SUPPORT: &str = "1109";
 
-const IN_POSTGRES: &str = "SELECT CAST(c.relname AS TEXT), CASE \
+const POSTGRES_SCHEMA_QUERY: &str = "SELECT CAST(c.relname AS TEXT), CASE \
         WHEN c.relkind NOT IN ('r', 'p') OR c.relpersistence = 't' \
             THEN 'not a permanent table' \
         WHEN c.relpersistence = 'u' THEN 'unlogged' \
@@ -61,7 +61,7 @@ const IN_POSTGRES: &str = "SELECT CAST(c.relname AS TEXT), CASE \
 /// those that a client is altering. So each part has a condition on the name. MySQL opens none; its
 /// table of CHECKs does not say to which tables they belong, nor whether they are enforced, which
 /// in MariaDB they always are.
-const IN_MYSQL: &str = "SELECT CAST(t.table_name AS CHAR), \
+const MYSQL_SCHEMA_QUERY: &str = "SELECT CAST(t.table_name AS CHAR), \
         CAST(IF(t.engine = 'InnoDB', '', COALESCE(t.engine, 'a view')) AS CHAR), \
         (SELECT COUNT(DISTINCT s.index_name) FROM information_schema.statistics s \
          WHERE s.table_schema = DATABASE() AND s.table_name LIKE 'locklab%' \
@@ -111,8 +111,8 @@ impl Tables {
     ) -> Result<Option<String>, ServerStatus> {
         let begin = settings.begin(connection.dialect(), Isolation::ReadCommitted, timeout);
         let query = match connection.dialect() {
-            Dialect::Postgres => IN_POSTGRES,
-            Dialect::MySql => IN_MYSQL,
+            Dialect::Postgres => POSTGRES_SCHEMA_QUERY,
+            Dialect::MySql => MYSQL_SCHEMA_QUERY,
         };
         let found: Result<Vec<Row>, _> = match connection.run(&begin).await {
             Ok(()) => connection.rows(query).await,

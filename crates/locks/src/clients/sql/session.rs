@@ -115,7 +115,7 @@ impl Session {
 
     /// From its next statement on, has MySQL end this session if the client goes silent, but not
     /// within `ttl` of a reply.
-    pub(crate) fn expire_when_silent(&mut self, ttl: Duration) {
+    pub(crate) fn set_idle_timeout(&mut self, ttl: Duration) {
         let statement = self.timeouts.set_wait_timeout(ttl);
         self.defer(statement);
         self.keep_alive();
@@ -126,7 +126,7 @@ impl Session {
     }
 
     /// Has the MySQL timeouts sent again, after a statement that may have changed or skipped them.
-    fn forget_timeouts(&mut self) {
+    fn invalidate_timeouts(&mut self) {
         if self.dialect() == Dialect::MySql {
             self.timeouts = Timeouts::UNKNOWN;
         }
@@ -313,7 +313,7 @@ impl Session {
     pub async fn run(&mut self, op: Op, sql: &str) -> Result<(), BackendError> {
         let message = mem::take(&mut self.deferred) + sql;
         if !matches!(sql, "COMMIT" | "ROLLBACK") {
-            self.forget_timeouts();
+            self.invalidate_timeouts();
         }
         self.execute_all(op, &message).await
     }
@@ -363,7 +363,7 @@ impl Session {
         if dialect == Dialect::MySql {
             let statement = self.timeouts.set_lock_wait(wait);
             self.defer(statement);
-            self.expire_when_silent(Duration::ZERO);
+            self.set_idle_timeout(Duration::ZERO);
         }
     }
 
@@ -457,7 +457,7 @@ impl Session {
             client.pool.suspect_idle();
         }
         if result.is_err() {
-            self.forget_timeouts();
+            self.invalidate_timeouts();
         }
         result
     }
@@ -472,7 +472,7 @@ impl Drop for Session {
             && let Some(mut link) = self.link.try_lock().ok().and_then(|mut link| link.0.take())
         {
             if !self.deferred.is_empty() {
-                self.forget_timeouts();
+                self.invalidate_timeouts();
             }
             link.pooled().inner.timeouts = self.timeouts;
             link.check_in();

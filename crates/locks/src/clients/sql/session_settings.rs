@@ -34,16 +34,16 @@ const POSTGRES: &str = "SET LOCAL idle_in_transaction_session_timeout = 0; \
                         SET LOCAL search_path TO DEFAULT; SET LOCAL synchronous_commit = on";
 /// Newer settings, which not every version and system knows. A client that waits for a lock and has
 /// gone is noticed within 1000 ms (Postgres 14), and no transaction is too long (Postgres 17).
-const POSTGRES_NEWER: [&str; 2] =
+const POSTGRES_OPTIONAL_SETTINGS: [&str; 2] =
     ["client_connection_check_interval = 1000", "transaction_timeout = 0"];
 /// For sessions that hold locks: they may be idle (Postgres 14).
-const POSTGRES_IDLE: &str = "idle_session_timeout = 0";
+const POSTGRES_NO_IDLE_TIMEOUT: &str = "idle_session_timeout = 0";
 /// Compresses large values several times faster than the default (Postgres 14, if built with it).
 const POSTGRES_COMPRESSION: &str = "default_toast_compression = lz4";
 /// TCP keepalive for sessions that hold a lock or a row. If the holder's machine vanishes, the
 /// server closes the connection and frees its locks within 20 s, instead of Linux's default of two
 /// hours. No effect on a Unix socket.
-const POSTGRES_HOLDERS: [&str; 4] = [
+const POSTGRES_TCP_KEEPALIVE: [&str; 4] = [
     "tcp_keepalives_idle = 5",
     "tcp_keepalives_interval = 5",
     "tcp_keepalives_count = 3",
@@ -101,8 +101,12 @@ pub(super) async fn configure_postgres(
         POSTGRES.replace("SET LOCAL", "SET")
     );
     connection.execute(AssertSqlSafe(told)).await?;
-    let newer =
-        [&POSTGRES_NEWER[..], &[POSTGRES_IDLE, POSTGRES_COMPRESSION], &POSTGRES_HOLDERS].concat();
+    let newer = [
+        &POSTGRES_OPTIONAL_SETTINGS[..],
+        &[POSTGRES_NO_IDLE_TIMEOUT, POSTGRES_COMPRESSION],
+        &POSTGRES_TCP_KEEPALIVE,
+    ]
+    .concat();
     let newer = supported_settings(connection, &newer).await?;
     let statements: Vec<String> = newer.iter().map(|setting| format!("SET {setting}")).collect();
     if connection.execute(AssertSqlSafe(statements.join("; "))).await.is_err() {
@@ -189,9 +193,12 @@ pub(super) struct Settings {
 
 impl Settings {
     /// Learns which settings this Postgres takes.
-    pub(super) async fn learn(&self, connection: &mut PgConnection) -> Result<(), sqlx::Error> {
-        let newer = accepted_settings(connection, &POSTGRES_NEWER).await?;
-        let holders = accepted_settings(connection, &POSTGRES_HOLDERS).await?;
+    pub(super) async fn detect_supported(
+        &self,
+        connection: &mut PgConnection,
+    ) -> Result<(), sqlx::Error> {
+        let newer = accepted_settings(connection, &POSTGRES_OPTIONAL_SETTINGS).await?;
+        let holders = accepted_settings(connection, &POSTGRES_TCP_KEEPALIVE).await?;
         *self.newer.write() = newer;
         *self.holders.write() = holders;
         Ok(())

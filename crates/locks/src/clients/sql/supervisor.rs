@@ -80,7 +80,8 @@ impl Supervisor {
             }
         };
         if let (Connection::Postgres(connection), true) = (&mut connection, is_new) {
-            let learned = time::timeout(self.timeout, self.settings.learn(connection)).await;
+            let learned =
+                time::timeout(self.timeout, self.settings.detect_supported(connection)).await;
             learned.map_err(on_timeout)?.map_err(|error| server_status(&error, Phase::Probe))?;
         }
         let check = async {

@@ -53,7 +53,7 @@ fn whole_seconds(ttl: Duration) -> i64 {
 
 /// The value of a claim's key: its tag, if it has one.
 fn value(claim: &Claim) -> String {
-    Tag::ending(claim.token.as_str()).map(|tag| tag.to_string()).unwrap_or_default()
+    Tag::from_token_suffix(claim.token.as_str()).map(|tag| tag.to_string()).unwrap_or_default()
 }
 
 /// The grant for a key that was created at this revision.
@@ -352,7 +352,10 @@ impl Lock for EtcdLock {
         };
         let mut keys = self.etcd.command(Op::Clear, get).await?.take_kvs();
         keys.retain(|key| {
-            key.value_str().ok().and_then(Tag::ending).is_none_or(|tag| tag == eviction.tag)
+            key.value_str()
+                .ok()
+                .and_then(Tag::from_token_suffix)
+                .is_none_or(|tag| tag == eviction.tag)
         });
         // The holder goes last, so that no waiter gets the lock in between.
         keys.sort_unstable_by_key(|key| -key.create_revision());

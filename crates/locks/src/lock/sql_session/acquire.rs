@@ -56,7 +56,7 @@ impl Waiting {
 }
 
 /// The id of the session if it was granted the lock, and `None` if the lock is busy.
-type Answer = Result<Option<i64>, BackendError>;
+type AcquireResult = Result<Option<i64>, BackendError>;
 
 impl<W: SessionLockSql + 'static> SessionLock<W> {
     /// Tries once to become the holder. With `limit`, waits in the database's queue.
@@ -67,7 +67,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         limit: Option<WaitLimit<'_>>,
     ) -> Result<Attempt, BackendError> {
         let shared = match group.and_then(|group| group.held.as_ref()) {
-            Some(held) => self.pinned(held).ok_or_else(|| self.lost_group())?.shared,
+            Some(held) => self.pinned(held).ok_or_else(|| self.session_lost_error())?.shared,
             None => match self.open(claim, group, limit).await? {
                 Some(shared) => shared,
                 None => return Ok(Attempt::Busy),
@@ -76,7 +76,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         let mut slot = shared.open.lock().await;
         // The session may hold the lock until the database denies it. So it leaves its slot, and
         // the connection is closed if this future is dropped, or if the reply is lost.
-        let mut open = slot.take().ok_or_else(|| self.lost_group())?;
+        let mut open = slot.take().ok_or_else(|| self.session_lost_error())?;
         open.session.holds(true);
         open.ttl = open.ttl.max(claim.ttl);
         let mut since = Instant::now();
@@ -133,7 +133,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         };
         let locks = 0;
         let ttl = claim.ttl;
-        let open = OpenSession { session, locks, ttl, is_targeted: false, _permit: permit };
+        let open = OpenSession { session, locks, ttl, is_eviction_pending: false, _permit: permit };
         Ok(Some(Arc::new(SharedSession {
             open: Some(open).into(),
             is_queued: AtomicBool::new(false),
@@ -146,12 +146,12 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         &self,
         mut open: OpenSession,
         claim: &Claim,
-    ) -> (Option<OpenSession>, Answer) {
+    ) -> (Option<OpenSession>, AcquireResult) {
         let key = W::key(&claim.name);
         let reply = W::acquire(&mut open.session, &key, tag(claim), open.ttl, None).await;
         match reply {
             Ok(Some(id)) => (Some(open), Ok((id != 0).then_some(id))),
-            Ok(None) => (None, Err(self.null())),
+            Ok(None) => (None, Err(self.null_result_error())),
             // The database frees the lock of a closed connection, so this claim is not the holder.
             Err(error) => (None, Err(error.into_not_executed())),
         }
@@ -164,12 +164,12 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         claim: &Claim,
         WaitLimit { until, gone: cancel_token }: WaitLimit<'_>,
         interrupt: &CancellationToken,
-    ) -> (Option<OpenSession>, Answer) {
+    ) -> (Option<OpenSession>, AcquireResult) {
         let key = W::key(&claim.name);
         let has_others = open.locks > 0;
         let waiting = match Waiting::of::<W>(&mut open.session).await {
             Ok(waiting) => waiting,
-            Err(_) if has_others => return (None, Err(self.lost_group())),
+            Err(_) if has_others => return (None, Err(self.session_lost_error())),
             Err(error) => return (None, Err(error)),
         };
         // If this future is dropped, the release task ends the session by its id.
@@ -186,7 +186,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         };
         let (open, reply) = match reply {
             Some(Ok(Some(reply))) => (Some(open), Ok((reply == 1).then_some(waiting.id))),
-            Some(Ok(None)) => (None, Err(self.null())),
+            Some(Ok(None)) => (None, Err(self.null_result_error())),
             // Postgres may grant the lock at the very moment at which the wait is over. The session
             // then keeps the lock, although the answer is an error. So the connection is closed,
             // or, if it has other locks, releases this one.
@@ -209,7 +209,7 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
         };
         self.waiting.lock().remove(claim.token.as_str());
         if has_others && open.is_none() {
-            return (None, Err(self.lost_group()));
+            return (None, Err(self.session_lost_error()));
         }
         (open, reply)
     }
@@ -223,12 +223,12 @@ impl<W: SessionLockSql + 'static> SessionLock<W> {
     }
 
     /// The error for a NULL result: the database's thread was killed, or ran out of memory.
-    fn null(&self) -> BackendError {
+    fn null_result_error(&self) -> BackendError {
         let cause = "the lock function returned NULL".into();
         BackendError::Unavailable { backend: self.client.name(), cause }
     }
 
-    fn lost_group(&self) -> BackendError {
+    fn session_lost_error(&self) -> BackendError {
         let cause = "the session that held the other locks has ended".into();
         BackendError::Undone { backend: self.client.name(), cause }
     }

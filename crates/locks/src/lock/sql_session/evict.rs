@@ -14,7 +14,7 @@ const POLL: Duration = Duration::from_millis(5);
 
 impl<W: SessionLockSql + 'static> SessionLock<W> {
     /// Ends the holders that `eviction` allows, or all without one, and waits until they are gone.
-    pub(super) async fn end_holders(
+    pub(super) async fn terminate_holders(
         &self,
         name: &Name,
         eviction: Option<Eviction<'_>>,

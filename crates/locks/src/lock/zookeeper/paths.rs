@@ -23,7 +23,7 @@ pub fn prefix(token: &OwnerToken) -> String {
 
 /// The tag of the claim that created a node, if it had one.
 pub(super) fn tag(node: &str) -> Option<Tag> {
-    Tag::ending(node.rsplit_once("-lock-")?.0)
+    Tag::from_token_suffix(node.rsplit_once("-lock-")?.0)
 }
 
 #[cfg(test)]

@@ -42,7 +42,7 @@ pub struct ZooKeeperLock {
 }
 
 /// The name of a claim's node, if it is among these.
-fn own(names: &[String], claim: &Claim) -> Option<String> {
+fn find_own_node(names: &[String], claim: &Claim) -> Option<String> {
     let prefix = prefix(&claim.token);
     names.iter().find(|name| name.starts_with(&prefix)).cloned()
 }
@@ -96,7 +96,7 @@ impl ZooKeeperLock {
             self.zookeeper.session()?
         };
         let attempt = match limit {
-            Some(limit) => self.queue_in(&session, claim, limit).await,
+            Some(limit) => self.enqueue_in_session(&session, claim, limit).await,
             None => self.attempt_in(&session, claim).await,
         };
         let may_hold = match &attempt {
@@ -235,7 +235,7 @@ impl ZooKeeperLock {
     ) -> Result<Option<(String, Stat)>, BackendError> {
         let mut known = self.nodes.lock().get(&claim.token).cloned();
         if known.is_none() {
-            known = own(&self.all_contenders(op, session, &claim.name).await?, claim);
+            known = find_own_node(&self.all_contenders(op, session, &claim.name).await?, claim);
         }
         let Some(name) = known else { return Ok(None) };
         let path = format!("{}/{name}", parent(&claim.name));
@@ -282,7 +282,7 @@ impl ZooKeeperLock {
         Ok(granted(deadline, &stat))
     }
 
-    async fn queue_in(
+    async fn enqueue_in_session(
         &self,
         session: &Client,
         claim: &Claim,
@@ -381,7 +381,7 @@ impl Lock for ZooKeeperLock {
             return Ok(ReleaseOutcome::Released);
         }
         let names = self.all_contenders(Op::Release, &session, &claim.name).await?;
-        let is_deleted = match own(&names, claim) {
+        let is_deleted = match find_own_node(&names, claim) {
             Some(name) => self.delete(Op::Release, &session, &claim.name, &name).await?,
             None => false,
         };

@@ -4,7 +4,7 @@ use std::ops::Range;
 
 /// What comes before the number in a contender's name: in Curator's locks, in kazoo's, and in
 /// kazoo's read locks.
-const MARKS: [&str; 3] = ["-lock-", "__lock__", "__rlock__"];
+const NODE_NAME_MARKERS: [&str; 3] = ["-lock-", "__lock__", "__rlock__"];
 /// How many digits a number has, except for the longest negative ones.
 const DIGITS: usize = 10;
 
@@ -13,12 +13,12 @@ const DIGITS: usize = 10;
 /// ZooKeeper's counter, the parent's `cversion`, stops at 2³¹ − 1 (`DataTree.createNode` never
 /// lowers it). Later nodes get that number again, or numbers from −2³¹ up if their creates overlap.
 /// The range ends earlier, because the minus sign is not recognized in names of unknown clients.
-const ORDERED: Range<i64> = 0..2_000_000_000;
+const MONOTONIC_RANGE: Range<i64> = 0..2_000_000_000;
 
 /// The number that ZooKeeper has appended to a name. `None` if the name is not a contender's. What
 /// comes before the number says nothing of the order, and differs between clients.
 pub fn sequence(name: &str) -> Option<i64> {
-    let marked = MARKS.iter().find_map(|mark| name.rsplit_once(mark));
+    let marked = NODE_NAME_MARKERS.iter().find_map(|mark| name.rsplit_once(mark));
     match marked {
         Some((_, number)) if number.len() >= DIGITS => number.parse().ok(),
         // Another client's name. A minus may belong to that name.
@@ -28,7 +28,7 @@ pub fn sequence(name: &str) -> Option<i64> {
 
 /// Whether the sequence numbers give the order of these nodes.
 pub fn are_numbered_in_order(names: &[String]) -> bool {
-    names.iter().filter_map(|name| sequence(name)).all(|number| ORDERED.contains(&number))
+    names.iter().filter_map(|name| sequence(name)).all(|number| MONOTONIC_RANGE.contains(&number))
 }
 
 pub fn any(names: &[String]) -> bool {

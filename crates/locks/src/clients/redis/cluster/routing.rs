@@ -150,7 +150,7 @@ impl Route<'_> {
             match redirect {
                 Redirect::Moved(slot, host) => self.cluster.follow(slot, host),
                 Redirect::Ask(slot, host) => next = Some(self.cluster.node(host, slot)),
-                Redirect::Later => is_moving = true,
+                Redirect::TryAgain => is_moving = true,
             }
             if is_moving {
                 time::sleep(REDIRECT_DELAY).await;

@@ -106,7 +106,7 @@ pub(in crate::clients::redis) enum Redirect {
     /// To the node that will have the slot: this time, and after ASKING.
     Ask(u16, Host),
     /// To the same node, when its keys are together again.
-    Later,
+    TryAgain,
 }
 
 impl Redirect {
@@ -141,7 +141,7 @@ impl Redirect {
         match reply.kind()? {
             ServerErrorKind::Moved => target().map(|(slot, host)| Self::Moved(slot, host)),
             ServerErrorKind::Ask => target().map(|(slot, host)| Self::Ask(slot, host)),
-            ServerErrorKind::TryAgain => Some(Self::Later),
+            ServerErrorKind::TryAgain => Some(Self::TryAgain),
             _ => None,
         }
     }
@@ -174,7 +174,7 @@ mod tests {
         assert_eq!(of("MOVED 3999 10.0.0.1:7"), Some(Redirect::Moved(3_999, host("10.0.0.1", 7))));
         assert_eq!(of("MOVED 3999 :7"), Some(Redirect::Moved(3_999, host("a", 7))));
         assert_eq!(of("ASK 0 ::1:7"), Some(Redirect::Ask(0, host("::1", 7))));
-        assert_eq!(of("TRYAGAIN Multiple keys request"), Some(Redirect::Later));
+        assert_eq!(of("TRYAGAIN Multiple keys request"), Some(Redirect::TryAgain));
         assert_eq!(of("ERR the stock is no number"), None);
     }
 }

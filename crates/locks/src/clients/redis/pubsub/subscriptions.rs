@@ -93,13 +93,13 @@ impl SubscriptionTable {
         });
         row.subscribers += 1;
         if !row.is_requested {
-            row.forget();
+            row.reset_phase();
             rows.changed.insert(Arc::clone(&channel));
             table.changed.notify_one();
         }
         let membership = Membership { table: Arc::clone(table), channel };
         let subscription = Subscription::new(Arc::clone(&row.wakeup), membership);
-        (subscription.sharing(Arc::clone(&row.watch)), row.phase.clone())
+        (subscription.with_watch(Arc::clone(&row.watch)), row.phase.clone())
     }
 
     fn leave(&self, channel: &Arc<str>) {
@@ -123,7 +123,7 @@ impl SubscriptionTable {
         self.rows.lock().channels.len()
     }
 
-    pub(super) async fn wanted(&self) {
+    pub(super) async fn wait_for_subscriber(&self) {
         while self.rows.lock().channels.is_empty() {
             self.changed.notified().await;
         }
@@ -197,14 +197,14 @@ impl SubscriptionTable {
         rows.changed = rows.channels.keys().cloned().collect();
         for row in rows.channels.values_mut() {
             row.is_requested = false;
-            row.forget();
+            row.reset_phase();
         }
     }
 }
 
 impl ChannelState {
     /// Clears Redis's reply, if any, because the subscription is being retried.
-    fn forget(&self) {
+    fn reset_phase(&self) {
         let is_answered = [Phase::Confirmed, Phase::Denied].contains(&*self.phase.read());
         if is_answered {
             self.enter(Phase::Lost);
