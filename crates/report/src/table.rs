@@ -52,7 +52,7 @@ impl Display for Table {
             table.set_content_arrangement(ContentArrangement::Dynamic);
             table.set_width((width - INDENT) as u16);
             table.set_header(columns.iter().map(|&column| clean(&self.columns[column])));
-            for row in self.rows.iter().filter(|row| !is_only_elsewhere(row, &columns)) {
+            for row in self.rows.iter().filter(|row| !is_empty_in_group(row, &columns)) {
                 let cell =
                     |&column: &usize| row.get(column).map_or_else(String::new, |it| clean(it));
                 table.add_row(columns.iter().map(cell));
@@ -106,7 +106,7 @@ impl Table {
 }
 
 /// Whether a row has values, but none in this group of columns. Column 0 is its name.
-fn is_only_elsewhere(row: &[String], group: &[usize]) -> bool {
+fn is_empty_in_group(row: &[String], group: &[usize]) -> bool {
     let mut filled = (1..row.len()).filter(|&column| !row[column].is_empty()).peekable();
     filled.peek().is_some() && !filled.any(|column| group.contains(&column))
 }

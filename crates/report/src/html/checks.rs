@@ -8,7 +8,7 @@ use super::text::linked;
 use crate::{Check, CheckResult, Report, sentence::sentence, subject::Subject};
 
 /// An observation of up to this many characters, such as "3 schedules", fits beside its claim.
-const BESIDE_MAX: usize = 16;
+const INLINE_CHARS_MAX: usize = 16;
 
 /// Renders the expected and observed result of each check of an experiment.
 pub fn checks(checks: &[Check]) -> Markup {
@@ -40,7 +40,7 @@ fn describe(Check { claim, seen, .. }: &Check, subject: Subject) -> Markup {
     let named = claim.split_once(": ").filter(|it| subject == Subject::UserCode && is_name(it.0));
     let label = if seen.contains(" Likely fix: ") { "Likely fix:" } else { "Fix:" };
     let (seen, fix) = seen.rsplit_once(&format!(" {label} ")).unwrap_or((seen, ""));
-    let is_beside = seen.chars().count() <= BESIDE_MAX;
+    let is_beside = seen.chars().count() <= INLINE_CHARS_MAX;
     html! {
         @if is_beside { span.count { (linked(seen)) } }
         @match named {

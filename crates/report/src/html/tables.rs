@@ -17,7 +17,7 @@ use crate::{
 const TEXT_MIN: usize = 40;
 
 /// The results of a limit trial that `check --require` accepts.
-const WITHSTOOD: [&str; 4] = ["holds", "fenced", "recovers", "released"];
+const ACCEPTED_VERDICTS: [&str; 4] = ["holds", "fenced", "recovers", "released"];
 
 /// Renders a table in the form for its stable id.
 pub(super) fn by_id(id: Option<&str>, table: &Table) -> Markup {
@@ -119,7 +119,7 @@ fn log(table: &Table) -> Markup {
 fn limits(table: &Table) -> Markup {
     let class = |result: &str| match result {
         "n/a" => "pill",
-        _ if WITHSTOOD.contains(&result) => "pill right",
+        _ if ACCEPTED_VERDICTS.contains(&result) => "pill right",
         _ => "pill not-passed",
     };
     html! {

@@ -30,7 +30,7 @@ const TIME_LABEL: i32 = 52;
 /// How long the tick of a mark is, in pixels.
 const TICK: i32 = 7;
 /// The least distance between the letters of two marks, in pixels.
-const LETTER: i32 = 16;
+const MARK_GAP_MIN: i32 = 16;
 /// How many groups are drawn at most.
 const GROUPS_MAX: usize = 20;
 const _: () = assert!(GROUPS_MAX <= STROKES);
@@ -140,7 +140,7 @@ pub fn lines(lines: &Curves) -> Markup {
 
 /// Draws a time series at this width, with gaps where there is no data.
 pub fn course(course: &TimeSeries, across: i32) -> Markup {
-    draw_course(course, |pixels| time_ticks(course.seconds, pixels).collect(), &[], across)
+    draw_time_series(course, |pixels| time_ticks(course.seconds, pixels).collect(), &[], across)
 }
 
 /// Like [`course`], for an axis from which periods were cut out at the positions `cuts`. Such an
@@ -151,11 +151,11 @@ pub fn course_with_cuts(
     cuts: &[f64],
     across: i32,
 ) -> Markup {
-    draw_course(course, |_| labels.to_vec(), cuts, across)
+    draw_time_series(course, |_| labels.to_vec(), cuts, across)
 }
 
 /// `time_labels` receives the length of the time axis, in pixels.
-fn draw_course(
+fn draw_time_series(
     course: &TimeSeries,
     time_labels: impl Fn(i32) -> Vec<(f64, String)>,
     cuts: &[f64],
@@ -274,7 +274,7 @@ fn marks(chart: &Chart, marks: &[(f64, char)]) -> Markup {
     let mut last = i32::MIN;
     let drawn = marks.iter().map(|&(at, letter)| {
         let x = chart.x.at(at);
-        let has_room = x.saturating_sub(last) >= LETTER;
+        let has_room = x.saturating_sub(last) >= MARK_GAP_MIN;
         if has_room {
             last = x;
         }

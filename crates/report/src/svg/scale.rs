@@ -130,7 +130,7 @@ impl Axis {
     }
 
     /// The ticks of a horizontal axis, few enough that labels do not overlap even on a phone.
-    fn ticks_across(&self) -> Vec<(f64, String)> {
+    fn horizontal_ticks(&self) -> Vec<(f64, String)> {
         let have_room = |ticks: &Vec<(f64, String)>| {
             ticks.iter().zip(ticks.iter().skip(1)).all(|((one, left), (other, right))| {
                 let labels = width(left, SIZE) + width(right, SIZE);
@@ -147,7 +147,7 @@ impl Axis {
         let logarithmic = if self.scale.is_logarithmic { ", logarithmic" } else { "" };
         let axis_title = format!("{axis_title}{logarithmic}");
         html! {
-            @for (value, label) in self.ticks_across() {
+            @for (value, label) in self.horizontal_ticks() {
                 @let x = self.at(value);
                 (line(&[(x, top), (x, bottom)], GRID, 1, None))
                 (text(&label, (x, bottom + 15), "middle", &TICK))
@@ -214,7 +214,7 @@ mod tests {
     fn labels_do_not_run_together() {
         let labels = |right| {
             let axis = Axis { scale: Scale::exactly(0.0..1_400.0), pixels: (94, right) };
-            let labels = axis.ticks_across().into_iter().map(|(_, label)| label);
+            let labels = axis.horizontal_ticks().into_iter().map(|(_, label)| label);
             labels.collect::<Vec<_>>().join(" ")
         };
         assert_eq!(labels(294), "0 500 1000");

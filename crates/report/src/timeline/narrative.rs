@@ -20,8 +20,8 @@ impl Timeline {
             }
             let (name, item) = split(&lane.name);
             let who = noun_phrase(name);
-            let on = about("on", item);
-            let of = about("of", item);
+            let on = item_phrase("on", item);
+            let of = item_phrase("of", item);
             moments.extend(begins.map(|span| {
                 let mut granted = lane.spans.iter().filter(|other| other.shade == Shade::Granted);
                 let has_lock = granted.any(|other| other.from_ns == span.from_ns);
@@ -30,7 +30,7 @@ impl Timeline {
                 } else {
                     "starts its purchase without a lock"
                 };
-                let others = self.at_work(number, span.from_ns);
+                let others = self.concurrent_holders(number, span.from_ns);
                 let others = match others {
                     0 => String::new(),
                     1 => " while another purchase is still running".to_owned(),
@@ -61,7 +61,7 @@ impl Timeline {
 
     /// How many other lanes of the same item hold the lock at an instant, only believe to hold it,
     /// or work without one.
-    fn at_work(&self, lane: usize, at_ns: u64) -> usize {
+    fn concurrent_holders(&self, lane: usize, at_ns: u64) -> usize {
         let (_, item) = split(&self.lanes[lane].name);
         let is_at_work = |other: &Lane| {
             let mut spans = other.spans.iter().filter(|span| span.shade == Shade::Believed);
@@ -78,7 +78,7 @@ fn split(lane: &str) -> (&str, Option<&str>) {
 }
 
 /// Names an item after a preposition, as in " on item A". Empty if there is no item.
-fn about(preposition: &str, item: Option<&str>) -> String {
+fn item_phrase(preposition: &str, item: Option<&str>) -> String {
     item.map(|item| format!(" {preposition} item {item}")).unwrap_or_default()
 }
 
@@ -97,8 +97,8 @@ pub fn noun_phrase(name: &str) -> String {
 fn event(lane: &str, label: &str) -> String {
     let (name, item) = split(lane);
     let who = noun_phrase(name);
-    let on = about("on", item);
-    let of = about("of", item);
+    let on = item_phrase("on", item);
+    let of = item_phrase("of", item);
     sentence(&match label {
         "waiting" => format!("{who} starts waiting for the lock{on}"),
         "TTL expires" => format!("{who}'s lock{on} expires"),

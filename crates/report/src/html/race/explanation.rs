@@ -51,15 +51,15 @@ fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
             "Each process has its own mutex. Buyers in different processes read the same stock and \
              overwrote each other's writes."
         }
-        _ if has(raced, PAUSED) && row.renews_leases => {
+        _ if has_mark(raced, PAUSED) && row.renews_leases => {
             "The paused buyer could not renew its lock, so the second buyer took over. Nothing \
              rejected the paused buyer's late write."
         }
-        _ if has(raced, PAUSED) => {
+        _ if has_mark(raced, PAUSED) => {
             "The lock expired during the pause, and the second buyer bought the unit. Nothing \
              rejected the paused buyer's late write."
         }
-        _ if has(raced, EXPIRY) => {
+        _ if has_mark(raced, EXPIRY) => {
             "The lock expired while its holder was still working. The next buyer got the lock and \
              read the same stock. Both writes were accepted."
         }
@@ -71,7 +71,7 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
     let row = raced.strategy.row();
     let is_shared = row.has_lock() && raced.strategy != StrategyId::Mutex;
     let mut spans = raced.timelines.iter().flat_map(|it| &it.lanes).flat_map(|lane| &lane.spans);
-    if row.steps.contains(&Step::Take) && has(raced, KILLED) {
+    if row.steps.contains(&Step::Take) && has_mark(raced, KILLED) {
         return "The first buyer was killed just before its one atomic operation. It held no lock, \
             so nothing blocked the next buyer.";
     }
@@ -83,8 +83,8 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
         return "Only one consumer at a time takes orders from the queue. If a new consumer takes \
             over, Redis rejects writes from the old consumer.";
     }
-    if has(raced, KILLED) {
-        return if has(raced, EXPIRY) {
+    if has_mark(raced, KILLED) {
+        return if has_mark(raced, EXPIRY) {
             "The first buyer was killed and never released its lock. The next buyer had to wait \
              for the TTL to expire."
         } else if is_shared || row.locks_rows() {
@@ -97,11 +97,11 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
     if raced.is_sorted() && (is_shared || row.locks_rows()) {
         return "All buyers acquired their locks in the same order, so no circular wait could form.";
     }
-    if raced.scenario == "deadlock" && has(raced, EXPIRY) {
+    if raced.scenario == "deadlock" && has_mark(raced, EXPIRY) {
         return "Each buyer held one lock and waited for a second lock, until a lock expired. To \
             prevent the deadlock, always acquire locks in the same order.";
     }
-    if raced.scenario == "crash" && row.renews_leases && !has(raced, EXPIRY) {
+    if raced.scenario == "crash" && row.renews_leases && !has_mark(raced, EXPIRY) {
         return "The holder renews its lock while it works, so the lock did not expire. The next \
             buyer waited, and found the product sold out.";
     }
@@ -131,7 +131,7 @@ fn success(raced: &StrategyRace<'_>) -> &'static str {
 }
 
 /// Whether the timeline has a mark with this letter.
-fn has(raced: &StrategyRace<'_>, letter: char) -> bool {
+fn has_mark(raced: &StrategyRace<'_>, letter: char) -> bool {
     let lanes = raced.timelines.iter().flat_map(|timeline| &timeline.lanes);
     lanes.flat_map(|lane| &lane.marks).any(|mark| mark.letter == letter)
 }

@@ -8,9 +8,9 @@ use maud::Markup;
 use crate::svg::shapes::{Font, text, width};
 
 /// How far the row of labels is above the bars, in pixels.
-const RAISED: i32 = 15;
+const LABEL_OFFSET_Y: i32 = 15;
 /// The distance from an event to a label beside it, in pixels.
-const BESIDE: i32 = 12;
+const LABEL_OFFSET_X: i32 = 12;
 /// The minimum distance between two labels, in pixels.
 const GAP: i32 = 3;
 
@@ -55,8 +55,8 @@ impl Labels {
         let wide = width(caption, font.size * if font.weight == "normal" { 1.0 } else { 1.1 });
         positions.iter().find_map(|position| {
             let (row, x, anchor, from) = match position {
-                Position::Right => (0, x + BESIDE, "start", x + BESIDE),
-                Position::Left => (0, x - BESIDE, "end", x - BESIDE - wide),
+                Position::Right => (0, x + LABEL_OFFSET_X, "start", x + LABEL_OFFSET_X),
+                Position::Left => (0, x - LABEL_OFFSET_X, "end", x - LABEL_OFFSET_X - wide),
                 Position::Above => (1, x, "middle", x - wide / 2),
                 Position::AboveRight => (1, x, "start", x),
                 Position::AboveLeft => (1, x, "end", x - wide),
@@ -66,7 +66,7 @@ impl Labels {
             let fits = self.bounds.start <= from && until <= self.bounds.end;
             (fits && !self.taken[row].iter().any(collides)).then(|| {
                 self.taken[row].push(from..until);
-                text(caption, (x, self.middle - RAISED * row as i32), anchor, font)
+                text(caption, (x, self.middle - LABEL_OFFSET_Y * row as i32), anchor, font)
             })
         })
     }

@@ -22,7 +22,7 @@ const BAR_MIN: i32 = 3;
 /// The height of the extra row that shows a lane's pauses, in pixels.
 const PAUSES: i32 = 18;
 /// How far a symbol may be moved to avoid another, in pixels. Beyond that, it becomes a line.
-const MOVED_MAX: i32 = 48;
+const SYMBOL_SHIFT_MAX: i32 = 48;
 /// A lane with more events than this has no labels.
 const LABELS_MAX: usize = 8;
 const LABEL: Font = Font { size: SIZE - 1.0, colour: FAINT, weight: "normal" };
@@ -184,7 +184,7 @@ fn events(
             (x, Markup::default())
         } else if *letter == EXPIRY {
             (x, mark::symbol(EXPIRY, (x, middle)))
-        } else if moved - x > MOVED_MAX || moved + RADIUS > layout.across {
+        } else if moved - x > SYMBOL_SHIFT_MAX || moved + RADIUS > layout.across {
             (x, line(&[(x, middle - 8), (x, middle + 8)], mark::colour(*letter), 2, None))
         } else {
             free_from = moved + 2 * RADIUS + 3;
