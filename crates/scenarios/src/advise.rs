@@ -126,7 +126,11 @@ async fn report(
     // If no strategy fits, the default lock is shown failing.
     let control = StrategyId::default();
     let needed = if strategies.is_empty() { &[control][..] } else { &strategies };
-    let mut parts = vec![recommendation(decision), fitting(&assessments), ruled_out(&assessments)];
+    let mut parts = vec![
+        recommendation(decision),
+        suitable_strategies_part(&assessments),
+        rejected_strategies_part(&assessments),
+    ];
     let assumed = decision.assumed().map(|it| format!(" Assumed: {it}")).unwrap_or_default();
     let advice = &decision.advice;
     let answer = Some(format!("{} {}{assumed}", advice.sentence(), advice.reason));
@@ -222,7 +226,7 @@ fn recommendation(decision: &Decision) -> Part {
     part
 }
 
-fn fitting(assessments: &[(StrategyId, Fit)]) -> Part {
+fn suitable_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
     let mut reasons = Vec::new();
     let mut guarantees = Vec::new();
     for (id, assessment) in assessments {
@@ -243,7 +247,7 @@ fn fitting(assessments: &[(StrategyId, Fit)]) -> Part {
     part
 }
 
-fn ruled_out(assessments: &[(StrategyId, Fit)]) -> Part {
+fn rejected_strategies_part(assessments: &[(StrategyId, Fit)]) -> Part {
     let rows = assessments.iter().filter_map(|(id, assessment)| {
         let reason = assessment.as_ref().err()?;
         Some(vec![id.row().name.to_owned(), reason.clone()])

@@ -36,9 +36,9 @@ const STOPPED: &str = "interrupted before anything was measured";
 /// Where hold times come from.
 enum Source {
     /// They are measured here, with work from this distribution.
-    Drawn(Work),
+    Sampled(Work),
     /// They were measured elsewhere, and read from a file.
-    Given(HoldTimes),
+    Imported(HoldTimes),
 }
 
 pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, ScenarioError> {
@@ -54,9 +54,9 @@ pub async fn run(config: &Config, args: &ChooseTtlArgs) -> Result<Report, Scenar
             });
             let read = config.stop.run_until_cancelled(read).await;
             let read = read.ok_or_else(|| ScenarioError::NotMeasured(STOPPED.to_owned()))?;
-            Source::Given(read.map_err(io::Error::from)??)
+            Source::Imported(read.map_err(io::Error::from)??)
         }
-        None => Source::Drawn(Work::between(args.work_p50, args.work_p99)?),
+        None => Source::Sampled(Work::between(args.work_p50, args.work_p99)?),
     };
     // Nothing is recorded in the history, because the receipts have all that is needed.
     let mut config = config.clone();
@@ -79,19 +79,19 @@ async fn choose(
     let mut rng = SmallRng::seed_from_u64(args.seed);
     harness.need(lock)?;
     let (samples, mut part) = match source {
-        Source::Drawn(work) => {
+        Source::Sampled(work) => {
             let works = work.draw(args.samples as usize, &mut rng);
             measured(harness, args, works).await?
         }
-        Source::Given(holds) => given(harness, args, holds).await?,
+        Source::Imported(holds) => given(harness, args, holds).await?,
     };
     checks::quantiles(&samples, &mut part);
-    if let Source::Given(HoldTimes { millis, column, unit, skipped, .. }) = source {
+    if let Source::Imported(HoldTimes { millis, column, unit, skipped, .. }) = source {
         let row = vec![column.clone(), unit.clone(), millis.len().to_string(), skipped.describe()];
         part.table("Input", &["column", "unit", "rows read", "rows skipped"], vec![row]);
     }
     let (risks, mut answer, chosen) = checks::risks(&samples);
-    if let Source::Given(holds) = source {
+    if let Source::Imported(holds) = source {
         answer += &describe_input(holds);
     }
     let mut parts = vec![part, risks];
@@ -106,8 +106,8 @@ async fn choose(
         bar.set_message(format!("Testing `{}` with a TTL of {ttl:?}", lock.row().name));
         let count = args.purchases as usize * WORKS_PER_UNIT;
         let works = match source {
-            Source::Drawn(work) => work.draw(count, &mut rng),
-            Source::Given(_) => hold_times::resample(&samples.works, count, &mut rng),
+            Source::Sampled(work) => work.draw(count, &mut rng),
+            Source::Imported(_) => hold_times::resample(&samples.works, count, &mut rng),
         };
         let outcome = workloads::contend(harness, lock, &works, ttl, args.purchases);
         let Some(outcome) = harness.until_stopped(outcome).await else { break };

@@ -82,7 +82,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
     let mut phases = Vec::new();
     let deadline = Instant::now() + args.duration;
     let mut result = Ok(());
-    config.stop.run_until_cancelled(until_all_sell(&workload)).await;
+    config.stop.run_until_cancelled(wait_for_recovery(&workload)).await;
     let (faults, min) = injectable_faults(args, &testbed, &mut part);
     for scheduled in draw(args.seed, faults.clone(), TTL) {
         if Instant::now() >= deadline && phases.len() >= min {
@@ -101,7 +101,7 @@ pub async fn run(config: &Config, args: &NemesisArgs) -> Result<Report, Scenario
             testbed.inject(&scheduled).await?;
             let span = Span { from_ns, until_ns: clock::now_ns(), shade: Shade::Overlap };
             let (recoveries, is_healthy) =
-                tokio::join!(until_all_sell(&workload), testbed.is_healthy());
+                tokio::join!(wait_for_recovery(&workload), testbed.is_healthy());
             Ok::<_, ScenarioError>(Phase { scheduled, span, recoveries, is_healthy })
         };
         match config.stop.run_until_cancelled(phase).await {
@@ -200,7 +200,7 @@ async fn renew(workload: &Workload, fault: Option<FaultName>) -> Result<(), Scen
 
 /// Waits until every strategy has made a sale, except those whose lock may leak. Returns the
 /// recovery times.
-async fn until_all_sell(workload: &Workload) -> Vec<Option<Duration>> {
+async fn wait_for_recovery(workload: &Workload) -> Vec<Option<Duration>> {
     for products in &workload.strategies {
         *products.healed.lock() = Some((Instant::now(), None));
     }

@@ -34,7 +34,7 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
         (crash::run(context, &args.with(&slow)?).await?, &slow),
         (retry_comparison::run(config, &args.with(&policies)?).await?, &policies),
     ] {
-        name_command(&mut report, flags);
+        add_command_to_checks(&mut report, flags);
         // Scenarios skipped after a signal have no server versions.
         if !report.servers.is_empty() {
             all.servers = report.servers;
@@ -46,7 +46,7 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
 }
 
 /// Adds its own command to a scenario's unmet checks, which may advise flags that `run-all` lacks.
-fn name_command(report: &mut Report, flags: &[&str]) {
+fn add_command_to_checks(report: &mut Report, flags: &[&str]) {
     let command = [&["locklab", report.scenario], flags].concat().join(" ");
     let checks = report.parts.iter_mut().flat_map(|part| &mut part.checks);
     for check in checks.filter(|check| check.met != CheckResult::Yes) {
@@ -68,7 +68,7 @@ mod tests {
         part.check("failed", "Raise --ttl", false);
         part.unknown("inconclusive", "Raise --ttl.");
         let mut report = Report { parts: vec![part], ..Report::new("crash") };
-        name_command(&mut report, &["--ttl-edge"]);
+        add_command_to_checks(&mut report, &["--ttl-edge"]);
         let seen: Vec<&str> = report.parts[0].checks.iter().map(|it| &*it.seen).collect();
         let advice =
             "Raise --ttl. To change flags, run this scenario alone: `locklab crash --ttl-edge`";

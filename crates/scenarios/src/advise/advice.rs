@@ -125,7 +125,7 @@ const UNLOCKED_WRITER: Risk = (
      check can read a snapshot from before the lock.",
     "bookings.md#parent-row-lock",
 );
-const LATE_STARTER: Risk = (
+const RERUN_AFTER_RELEASE: Risk = (
     "A process that starts after the lock is released gets a valid token and repeats the job. \
      Record each finished run in the same storage.",
     "run-once.md#why-a-lock-is-not-enough",
@@ -413,7 +413,7 @@ fn fencing(case: &Case) -> Advice {
          token.",
         Some(strategy),
         snippets::FENCING,
-        LATE_STARTER,
+        RERUN_AFTER_RELEASE,
         "fencing.md",
     );
     Advice { note, ..advice }

@@ -8,7 +8,7 @@ use locklab_cli::{AdviseArgs, AdviseOptions};
 
 /// What all flags set, in the order in which it applies.
 pub fn given_settings(args: &AdviseArgs, options: &AdviseOptions) -> Vec<Setting> {
-    let questions = RESOURCE.with_later_questions();
+    let questions = RESOURCE.with_follow_ups();
     let answers = options.answers.iter().filter_map(|(flag, word)| {
         let question = questions.iter().find(|question| question.flag == *flag)?;
         question.answers.iter().find(|answer| answer.word == word)
@@ -27,8 +27,7 @@ pub fn validate(options: &AdviseOptions, resource: &Answer) -> Result<(), String
             resource.word
         ));
     }
-    let asks =
-        |answer: &Answer, flag: &str| answer.later_questions().iter().any(|it| it.flag == flag);
+    let asks = |answer: &Answer, flag: &str| answer.follow_ups().iter().any(|it| it.flag == flag);
     let mut flags = options.answers.iter().map(|(flag, _)| *flag);
     let Some(flag) = flags.find(|flag| *flag != protect && !asks(resource, flag)) else {
         return Ok(());

@@ -97,14 +97,14 @@ const fn answer(
 
 impl Answer {
     /// Gives the flag a clearer value than the query parameter, which old links fix.
-    const fn worded(self, word: &'static str) -> Self {
+    const fn with_flag_value(self, word: &'static str) -> Self {
         Self { word, ..self }
     }
 
     /// The questions that can follow this answer.
-    pub(super) fn later_questions(&self) -> Vec<&'static Question> {
+    pub(super) fn follow_ups(&self) -> Vec<&'static Question> {
         match self.next {
-            Next::Ask(question) => question.with_later_questions(),
+            Next::Ask(question) => question.with_follow_ups(),
             Next::Use(_) => Vec::new(),
         }
     }
@@ -121,21 +121,21 @@ pub static RESOURCE: Question = Question {
             &[Setting::Change(Change::Row), Setting::Have(Backend::Postgres)],
             Next::Ask(&WORK),
         )
-        .worded("stock-in-postgres"),
+        .with_flag_value("stock-in-postgres"),
         answer(
             "mysql",
             "Stock in MySQL",
             &[Setting::Change(Change::Row), Setting::Have(Backend::MySql)],
             Next::Ask(&WORK),
         )
-        .worded("stock-in-mysql"),
+        .with_flag_value("stock-in-mysql"),
         answer(
             "redis",
             "Stock in Redis",
             &[Setting::Change(Change::Counter), Setting::Have(Backend::Redis)],
             Next::Ask(&FAILOVER),
         )
-        .worded("stock-in-redis"),
+        .with_flag_value("stock-in-redis"),
         answer(
             "booking",
             "A booking, or a row that must not exist twice",
@@ -149,7 +149,7 @@ pub static RESOURCE: Question = Question {
             Next::Ask(&DUPLICATE),
         ),
         answer("limit", "At most N at once", &[Setting::Holders], Next::Ask(&CALLERS))
-            .worded("n-at-once"),
+            .with_flag_value("n-at-once"),
     ],
     implied: |case| match case.store() {
         _ if case.holders.is_some() => "limit",
@@ -194,21 +194,21 @@ pub static WORK: Question = Question {
             &[Setting::WorkWhen(WorkWhen::BeforeSale)],
             Next::Use(Pattern::Reservation),
         )
-        .worded("payment"),
+        .with_flag_value("payment"),
         answer(
             "once",
             "A call I cannot undo",
             &[Setting::WorkWhen(WorkWhen::Once)],
             Next::Use(Pattern::SaleWithOutbox),
         )
-        .worded("irreversible-call"),
+        .with_flag_value("irreversible-call"),
         answer(
             "logic",
             "My own logic, with no external calls",
             &[Setting::LocalWork],
             Next::Use(Pattern::ReadModifyWrite),
         )
-        .worded("own-logic"),
+        .with_flag_value("own-logic"),
     ],
     implied: |case| match case.work_when {
         _ if case.local_work => "logic",
@@ -276,14 +276,14 @@ static DUPLICATE: Question = Question {
             &[Setting::DoubleSale(DoubleSale::Forbidden)],
             Next::Ask(&TARGET),
         )
-        .worded("damage"),
+        .with_flag_value("damage"),
         answer(
             "harmless",
             "It only wastes work",
             &[Setting::DoubleSale(DoubleSale::Annoying)],
             Next::Ask(&PROCESSES),
         )
-        .worded("wasted-work"),
+        .with_flag_value("wasted-work"),
     ],
     implied: |case| if case.is_duplicate_harmful() { "harmful" } else { "harmless" },
 };
@@ -319,17 +319,20 @@ static PROCESSES: Question = Question {
     name: "processes",
     flag: "processes",
     text: "Can more than one process run the code?",
-    answers: &many_or_one(Next::Ask(&BACKEND), Next::Use(Pattern::Mutex)),
+    answers: &process_count_answers(Next::Ask(&BACKEND), Next::Use(Pattern::Mutex)),
     implied: |case| case.processes.into(),
 };
 
 /// The same question, for a limit instead of a lock.
 static CALLERS: Question = Question {
-    answers: &many_or_one(Next::Use(Pattern::RedisSemaphore), Next::Use(Pattern::LocalSemaphore)),
+    answers: &process_count_answers(
+        Next::Use(Pattern::RedisSemaphore),
+        Next::Use(Pattern::LocalSemaphore),
+    ),
     ..PROCESSES
 };
 
-const fn many_or_one(many: Next, one: Next) -> [Answer; 2] {
+const fn process_count_answers(many: Next, one: Next) -> [Answer; 2] {
     [
         answer(
             "many",
@@ -380,8 +383,8 @@ impl Question {
     }
 
     /// This question, and those that can follow it. One that several answers lead to is repeated.
-    pub(super) fn with_later_questions(&'static self) -> Vec<&'static Self> {
-        [self].into_iter().chain(self.answers.iter().flat_map(Answer::later_questions)).collect()
+    pub(super) fn with_follow_ups(&'static self) -> Vec<&'static Self> {
+        [self].into_iter().chain(self.answers.iter().flat_map(Answer::follow_ups)).collect()
     }
 
     /// Whether one of these settings answers the question.

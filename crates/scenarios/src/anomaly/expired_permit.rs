@@ -54,7 +54,7 @@ impl Partner {
     }
 
     /// Lets the slow calls age. Then one more worker calls, if it gets a permit, and all calls end.
-    async fn one_more<P>(
+    async fn try_extra_call<P>(
         &self,
         take: impl Future<Output = Result<Option<P>, ScenarioError>>,
     ) -> Result<(), ScenarioError> {
@@ -123,7 +123,7 @@ async fn without_renewal(
     for worker in 0..PERMITS {
         calls.extend(take(worker).await?.map(|()| partner.slow_call()));
     }
-    tokio::join!(join_all(calls), partner.one_more(take(PERMITS))).1?;
+    tokio::join!(join_all(calls), partner.try_extra_call(take(PERMITS))).1?;
     Ok(partner.peak.get())
 }
 
@@ -138,7 +138,7 @@ async fn with_renewal(redis: &PrivateRedis) -> Result<(u32, u32, usize), Scenari
     let partner = Partner::default();
     let calls = join_all(permits.iter().map(|it| it.run_until_ended(partner.slow_call())));
     let take = async { Ok(semaphore.try_acquire("partner", PERMITS, SHORT_TTL).await?) };
-    let (calls, last) = tokio::join!(biased; calls, partner.one_more(take));
+    let (calls, last) = tokio::join!(biased; calls, partner.try_extra_call(take));
     last?;
     let renewals = permits.iter().map(Lease::renewals).sum();
     Ok((partner.peak.get(), renewals, calls.iter().filter(|call| call.is_none()).count()))

@@ -55,7 +55,7 @@ struct Pooled {
     /// The pooler, which gives each transaction any of its sessions.
     pooler: Embedded,
     /// A client that connects through the pooler.
-    through: Arc<SqlClient>,
+    pooler_client: Arc<SqlClient>,
     /// A client that connects to Postgres itself.
     direct: Arc<SqlClient>,
 }
@@ -65,10 +65,10 @@ struct Pooled {
 pub async fn reproduce(databases: &Databases, part: &mut Part) -> Result<(), ScenarioError> {
     let server = databases.private_postgres().await?;
     let pooler = pgbouncer::start(server, POOLER_SESSIONS, PoolMode::Transaction).await?;
-    let through = databases.connect(Dialect::Postgres, pooler.url()).await?;
+    let pooler_client = databases.connect(Dialect::Postgres, pooler.url()).await?;
     let direct = databases.connect(Dialect::Postgres, server.url()).await?;
-    let pooled = Pooled { pooler, through, direct };
-    judge_stranded(part, &strand(&pooled).await?);
+    let pooled = Pooled { pooler, pooler_client, direct };
+    judge_stranded(part, &leak_lock(&pooled).await?);
     let claim = "control: without PgBouncer, the lock is released when its client disconnects";
     judge_free(part, claim, &acquire_and_release(&pooled, LockScope::Session).await?);
     let claim =
@@ -79,13 +79,14 @@ pub async fn reproduce(databases: &Databases, part: &mut Part) -> Result<(), Sce
 }
 
 /// Takes a lock through the pooler, releases it in another session, and disconnects.
-async fn strand(pooled: &Pooled) -> Result<LockAttempts, ScenarioError> {
+async fn leak_lock(pooled: &Pooled) -> Result<LockAttempts, ScenarioError> {
     let (key, try_lock) = lock("pg_try_advisory_lock");
-    let mut client = open_session(&pooled.through).await?;
+    let mut client = open_session(&pooled.pooler_client).await?;
     let taken = query_bool(&mut client, &try_lock).await?;
     // Two other clients begin transactions, so that the pooler has to give one of them the session
     // in which the lock was taken.
-    let mut others = [open_session(&pooled.through).await?, open_session(&pooled.through).await?];
+    let mut others =
+        [open_session(&pooled.pooler_client).await?, open_session(&pooled.pooler_client).await?];
     let mut sessions = Vec::new();
     for other in &mut others {
         other.run(Op::Begin, "BEGIN").await?;
@@ -139,7 +140,7 @@ async fn acquire_and_release(
 ) -> Result<LockAttempts, ScenarioError> {
     let (clients, function) = match scope {
         LockScope::Session => (&pooled.direct, "pg_try_advisory_lock"),
-        LockScope::Transaction => (&pooled.through, "pg_try_advisory_xact_lock"),
+        LockScope::Transaction => (&pooled.pooler_client, "pg_try_advisory_xact_lock"),
     };
     let (key, try_lock) = lock(function);
     let mut client = open_session(clients).await?;

@@ -159,7 +159,7 @@ pub fn risks(samples: &Samples) -> (Part, String, Option<Duration>) {
     let chosen = ttl_risk.iter().find(|ttl_risk| ttl_risk.bounds.1 <= samples.risk);
     if let Some(TtlRisk { multiple, ttl, longer: Proportion { k, n }, bounds: (_, high) }) = chosen
     {
-        let max = at_most(*high);
+        let max = format_upper_bound(*high);
         let observed = format!(
             "the recommended TTL is {ttl:?} ({multiple} × p99). {k} of {n} samples exceeded it, so \
              the risk is at most {max}"
@@ -329,13 +329,13 @@ fn percent(ratio: f64) -> String {
 }
 
 /// Formats an upper bound, rounded up so that it stays a bound.
-fn at_most(ratio: f64) -> String {
+fn format_upper_bound(ratio: f64) -> String {
     rounded(ratio, |shown| (shown - NOISE).ceil())
 }
 
 /// Formats an interval, rounded outward.
 fn range((low, high): (f64, f64)) -> String {
-    format!("{} to {}", rounded(low, |shown| (shown + NOISE).floor()), at_most(high))
+    format!("{} to {}", rounded(low, |shown| (shown + NOISE).floor()), format_upper_bound(high))
 }
 
 /// A percentage whose last shown digit was rounded to a whole number by `round`.
@@ -356,7 +356,7 @@ mod tests {
 
     #[test]
     fn bounds_are_rounded_outward() {
-        let shown = [0.0, 0.000_001_2, 0.009_936, 0.07, 0.5, 0.912_34, 1.0].map(at_most);
+        let shown = [0.0, 0.000_001_2, 0.009_936, 0.07, 0.5, 0.912_34, 1.0].map(format_upper_bound);
         let min = ["0%", "0.0002%", "1.00%", "7.0%", "50.0%", "91.3%", "100.0%"];
         assert_eq!(shown, min);
         assert_eq!(range((0.034_99, 0.034_01)), "3.4% to 3.5%");

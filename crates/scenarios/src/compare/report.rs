@@ -257,7 +257,9 @@ impl CellSamples<'_> {
                 format!("{} ({min} to {max})", format_number(middle))
             }
             Aggregate::Median | Aggregate::Spread => format_number(middle),
-            Aggregate::Ticked => self.cpu_per_sale(*of).map_or_else(|| UNKNOWN.to_owned(), rough),
+            Aggregate::MeanCpuTime => {
+                self.cpu_per_sale(*of).map_or_else(|| UNKNOWN.to_owned(), rough)
+            }
         }
     }
 }
@@ -278,7 +280,7 @@ enum Aggregate {
     Spread,
     Total,
     /// The mean over all sales, if the clock's resolution allows.
-    Ticked,
+    MeanCpuTime,
 }
 
 /// A table column: its heading, its aggregation, and the value of a run.
@@ -311,7 +313,7 @@ const TABLES: [(&str, &[Column]); 4] = [
         &[
             ("attempts per sale", Aggregate::Median, |it| it.tries_per_sale),
             ("Locklab µs", Aggregate::Median, |it| it.cpu_us),
-            ("servers µs", Aggregate::Ticked, |it| it.servers_cpu_us),
+            ("servers µs", Aggregate::MeanCpuTime, |it| it.servers_cpu_us),
         ],
     ),
     (

@@ -76,8 +76,8 @@ pub async fn kill(
         next,
         final_state,
     };
-    killed.judge_wait(part, schedule);
-    killed.judge_sales(part);
+    killed.check_release_time(part, schedule);
+    killed.check_sales(part);
     if run == 1 {
         part.pictures.extend(killed.picture());
     }
@@ -118,7 +118,7 @@ impl Killed {
     }
 
     /// Checks when the lock became free.
-    fn judge_wait(&self, part: &mut Part, schedule: Schedule) {
+    fn check_release_time(&self, part: &mut Part, schedule: Schedule) {
         let Self { ttl, before, at_once, next, .. } = self;
         let blocked_ms = self.blocked_ms();
         let observed = format!(
@@ -159,7 +159,7 @@ impl Killed {
     }
 
     /// Checks that the units sold match the confirmed purchases.
-    fn judge_sales(&self, part: &mut Part) {
+    fn check_sales(&self, part: &mut Part) {
         let Self { before, at_once, next, final_state, .. } = self;
         let successes = [before, at_once, next].into_iter().filter(|entry| entry.success).count();
         let confirmed = counted(successes as u64, "purchase was", "purchases were");

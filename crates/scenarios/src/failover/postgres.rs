@@ -24,7 +24,7 @@ struct Replicated {
     /// The proxy on the replication link.
     link: Proxy,
     /// Routes clients to the current primary.
-    front: Proxy,
+    primary_proxy: Proxy,
     roles: PrimaryTimeline,
 }
 
@@ -33,10 +33,10 @@ impl Replicated {
     async fn start(waits: bool) -> Result<Self, ScenarioError> {
         let primary = standby::start_primary(waits).await?;
         let address = primary.address();
-        let (link, front) = try_join!(Proxy::open(address), Proxy::open(address))?;
+        let (link, primary_proxy) = try_join!(Proxy::open(address), Proxy::open(address))?;
         let standby = standby::follow(&primary, link.address).await?;
         let roles = PrimaryTimeline::new(&["postgres 1", "postgres 2"], 0);
-        let servers = Self { primary, standby, link, front, roles };
+        let servers = Self { primary, standby, link, primary_proxy, roles };
         servers.until_replicated().await?;
         Ok(servers)
     }
@@ -53,7 +53,7 @@ impl Replicated {
     async fn fail_over(&mut self) -> Result<(), ScenarioError> {
         self.roles.kill(&[(0, &self.primary)]).await?;
         standby::promote(&self.standby).await?;
-        self.front.set_target(self.standby.address());
+        self.primary_proxy.set_target(self.standby.address());
         self.roles.begin(1);
         Ok(())
     }
@@ -88,7 +88,7 @@ async fn sell(
 ) -> Result<TwoBuyerRun, ScenarioError> {
     let mut postgres = Replicated::start(waits).await?;
     let lock = StrategyId::PostgresRow;
-    let url = postgres.front.url(&postgres.primary);
+    let url = postgres.primary_proxy.url(&postgres.primary);
     let pair = Pair::open(context, (lock, 1), [&url; 2], &|_| ()).await?;
     postgres.until_replicated().await?;
     if is_cut {
@@ -137,7 +137,7 @@ async fn hold(
     step: Step,
 ) -> Result<TwoBuyerRun, ScenarioError> {
     let mut postgres = Replicated::start(false).await?;
-    let url = postgres.front.url(&postgres.primary);
+    let url = postgres.primary_proxy.url(&postgres.primary);
     let pair = Pair::open(context, (lock, 1), [&url; 2], &|_| ()).await?;
     let first = pair.first(step).await?;
     postgres.until_replicated().await?;

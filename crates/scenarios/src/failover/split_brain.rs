@@ -32,10 +32,10 @@ enum Guard {
 }
 
 /// The observations of a partitioned primary.
-struct Split {
+struct SplitBrainRun {
     two_buyer_run: TwoBuyerRun,
     /// How long both primaries accepted writes.
-    both: Duration,
+    dual_primary_time: Duration,
     /// The time from the partition until the old primary rejected writes, if it did so in time.
     refused: Duration,
 }
@@ -46,7 +46,7 @@ pub async fn split(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     let (mut unguarded, late) = try_join!(cut(context, Guard::None), cut(context, Guard::TooLate))?;
     let guarded = cut(context, Guard::InTime).await?;
     unguarded.two_buyer_run.draw(part);
-    part.measure("split-brain duration", "ms", vec![millis(unguarded.both)]);
+    part.measure("split-brain duration", "ms", vec![millis(unguarded.dual_primary_time)]);
     let claim = "each primary grants the lock, so two buyers hold it and oversell";
     unguarded.two_buyer_run.check(part, claim, unguarded.two_buyer_run.is_oversold());
     let name = "time until the isolated primary rejects writes (min-replicas-max-lag 1)";
@@ -62,7 +62,7 @@ pub async fn split(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
 }
 
 /// Runs the first buyer on the old primary's side of the partition, and the second on the other.
-async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError> {
+async fn cut(context: &Context<'_>, guard: Guard) -> Result<SplitBrainRun, ScenarioError> {
     let mut redis = Replicated::start().await?;
     let lag = if guard == Guard::InTime { LAG } else { LAG_DEFAULT };
     if guard != Guard::None {
@@ -77,7 +77,7 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
     let pair = Pair::open(context, (StrategyId::Safe, 1), urls, &|_| ()).await?;
     redis.cut_off();
     let cut = Instant::now();
-    let mut both = Duration::ZERO;
+    let mut dual_primary_time = Duration::ZERO;
     let mut refused = Duration::ZERO;
     let first = match guard {
         Guard::None => {
@@ -103,13 +103,13 @@ async fn cut(context: &Context<'_>, guard: Guard) -> Result<Split, ScenarioError
         // The Sentinels reach the old primary again, and demote it to a replica.
         redis.front.set_mode(LinkMode::All);
         redis.until_refused().await?;
-        both = replaced.elapsed().saturating_sub(second.work);
+        dual_primary_time = replaced.elapsed().saturating_sub(second.work);
     }
     let conditions = json!({
         "lock": StrategyId::Safe.row().name,
         "min_replicas_to_write": u8::from(guard != Guard::None),
-        "min_replicas_max_lag_s": lag, "two_primaries_ms": both.as_millis() as u64,
+        "min_replicas_max_lag_s": lag, "two_primaries_ms": dual_primary_time.as_millis() as u64,
     });
     let two_buyer_run = pair.summarize([first, second], redis.roles, conditions).await?;
-    Ok(Split { two_buyer_run, both, refused })
+    Ok(SplitBrainRun { two_buyer_run, dual_primary_time, refused })
 }

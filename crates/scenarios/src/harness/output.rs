@@ -113,7 +113,7 @@ pub fn check_writable(flag: &str, path: &Path) -> Result<(), ScenarioError> {
     if fs::metadata(path).is_ok_and(|it| !it.is_file()) {
         return Err(invalid_path(flag, path, &"not a regular file"));
     }
-    let written = fs::create_dir_all(folder_of(path)).and_then(|()| temp_file_beside(path));
+    let written = fs::create_dir_all(parent_dir(path)).and_then(|()| temp_file_beside(path));
     written.map(drop).map_err(|error| invalid_path(flag, path, &error))
 }
 
@@ -123,7 +123,7 @@ fn invalid_path(flag: &str, path: &Path, reason: &dyn Display) -> ScenarioError 
     ScenarioError::Usage(format!("{flag} {path}: {reason}; {valid}"))
 }
 
-fn folder_of(path: &Path) -> &Path {
+fn parent_dir(path: &Path) -> &Path {
     path.parent().filter(|it| !it.as_os_str().is_empty()).unwrap_or(Path::new("."))
 }
 
@@ -219,7 +219,7 @@ fn temp_file_beside(path: &Path) -> io::Result<NamedTempFile> {
     tempfile::Builder::new()
         .prefix(".locklab-")
         .permissions(permissions)
-        .tempfile_in(folder_of(path))
+        .tempfile_in(parent_dir(path))
 }
 
 /// Checks that files can be written to the folder of `path`, before the scenario runs. Makes the
@@ -228,7 +228,7 @@ pub fn check_output(path: &Path) -> Result<(), ScenarioError> {
     if path.is_dir() || path.file_name().is_none() {
         return Err(invalid_path("--output", path, &"not a file path"));
     }
-    let folder = folder_of(path);
+    let folder = parent_dir(path);
     let written = fs::create_dir_all(folder).and_then(|()| tempfile::tempfile_in(folder));
     written.map(drop).map_err(|error| invalid_path("--output", path, &error))
 }

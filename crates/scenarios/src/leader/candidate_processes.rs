@@ -139,7 +139,7 @@ impl Election {
     async fn inject(&mut self, fault: LeaderFault) -> Result<Handover, ScenarioError> {
         let leader = self.leader;
         let since_ns = match fault {
-            LeaderFault::Stop => return self.stop_at_work().await,
+            LeaderFault::Stop => return self.pause_leader_mid_job().await,
             LeaderFault::Kill => {
                 let at_ns = self.mark(leader, 'K');
                 self.candidates.signal(leader, Signal::SIGKILL)?;
@@ -157,7 +157,7 @@ impl Election {
     }
 
     /// Pauses leaders until one is caught in the middle of a job, at most [`STOPS_MAX`] times.
-    async fn stop_at_work(&mut self) -> Result<Handover, ScenarioError> {
+    async fn pause_leader_mid_job(&mut self) -> Result<Handover, ScenarioError> {
         let mut stops = 1;
         loop {
             let (gap, late) = self.stop().await?;

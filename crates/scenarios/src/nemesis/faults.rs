@@ -15,12 +15,12 @@ pub struct FaultEffect {
     pub server: Option<Backend>,
     pub action: FaultAction,
     /// The guarantees that the fault voids for strategies that use the server.
-    voids: &'static [Expected],
+    voided_guarantees: &'static [Expected],
     /// Whether the store loses its ledger. Then only the responses can be checked.
     loses_data: bool,
     /// Whether the store loses its last confirmed sales and keeps serving. No strategy that uses it
     /// guarantees anything then.
-    rewinds: bool,
+    loses_confirmed_writes: bool,
 }
 
 /// What is done to a server.
@@ -62,16 +62,23 @@ const LEASE_OR_CONNECTION_BASED: &[Expected] =
 impl FaultEffect {
     /// What the fault with this name does.
     pub fn of(name: FaultName) -> Self {
-        let effect =
-            |server, action| Self { server, action, voids: &[], loses_data: false, rewinds: false };
+        let effect = |server, action| Self {
+            server,
+            action,
+            voided_guarantees: &[],
+            loses_data: false,
+            loses_confirmed_writes: false,
+        };
         let redis = |action| effect(Some(Backend::Redis), action);
-        let late = |action| Self { voids: LEASE_BASED, ..redis(action) };
+        let late = |action| Self { voided_guarantees: LEASE_BASED, ..redis(action) };
         // During each of these, a write can outlive the session with its lock.
-        let database =
-            |server, action| Self { voids: CONNECTION_BASED, ..effect(Some(server), action) };
+        let database = |server, action| Self {
+            voided_guarantees: CONNECTION_BASED,
+            ..effect(Some(server), action)
+        };
         match name {
             FaultName::LocklabStop => Self {
-                voids: LEASE_OR_CONNECTION_BASED,
+                voided_guarantees: LEASE_OR_CONNECTION_BASED,
                 ..effect(None, FaultAction::TakeDown(1, How::Stop))
             },
             FaultName::LocklabKill => effect(None, FaultAction::TakeDown(1, How::Kill)),
@@ -106,7 +113,9 @@ impl FaultEffect {
                 &["ACL", "SETUSER", "default", "+@all"],
             )),
             FaultName::RedisClock => late(FaultAction::StepClock(Duration::from_secs(60))),
-            FaultName::RedisFailover => Self { rewinds: true, ..late(FaultAction::FailOver) },
+            FaultName::RedisFailover => {
+                Self { loses_confirmed_writes: true, ..late(FaultAction::FailOver) }
+            }
             FaultName::RedlockKill => {
                 effect(Some(Backend::Redlock), FaultAction::TakeDown(2, How::Kill))
             }
@@ -152,13 +161,13 @@ impl FaultEffect {
 
     /// Whether a strategy still guarantees no oversell during this fault.
     pub fn preserves_guarantee(&self, strategy: &Strategy) -> bool {
-        let is_void = may_stick(strategy) || self.voids.contains(&strategy.expected);
+        let is_void = may_stick(strategy) || self.voided_guarantees.contains(&strategy.expected);
         !(self.rewinds_ledger(strategy) || self.hits(strategy) && is_void)
     }
 
     /// Whether a strategy's ledger loses confirmed sales.
     pub fn rewinds_ledger(&self, strategy: &Strategy) -> bool {
-        self.rewinds && self.server == Some(strategy.store.into())
+        self.loses_confirmed_writes && self.server == Some(strategy.store.into())
     }
 
     /// Whether the ledger of a strategy is lost.

@@ -27,14 +27,14 @@ use locklab_shop::{measure::clock, strategy::StrategyId};
 const UNITS: u64 = 50;
 /// The maximum multiple of that stock. Each product that awaits its audit adds one, so that there
 /// are fewer ledgers to read when audits fall behind.
-const TIMES_MAX: usize = 8;
+const STOCK_MULTIPLIER_MAX: usize = 8;
 /// The timeout of a request that is not a purchase.
 const REQUEST_TIMEOUT: Duration = Duration::from_secs(5);
 /// The audit concurrency. Each of the two instances reads one history at a time, so further
 /// requests would time out in its queue.
 const CONCURRENT_AUDITS: usize = 2;
 /// Sales that are at most this far apart are drawn as one span, in nanoseconds.
-const STRETCH_NS: u64 = 250_000_000;
+const SPAN_GAP_MAX_NS: u64 = 250_000_000;
 
 /// The state that all clients share.
 pub struct Workload {
@@ -106,7 +106,7 @@ impl StrategyProducts {
         let mut sales = self.sales.lock();
         let now = clock::now_ns();
         match sales.last_mut() {
-            Some(last) if now < last.until_ns + STRETCH_NS => last.until_ns = now,
+            Some(last) if now < last.until_ns + SPAN_GAP_MAX_NS => last.until_ns = now,
             _ => sales.push(Span { from_ns: now, until_ns: now, shade: Shade::Granted }),
         }
     }
@@ -140,7 +140,7 @@ impl Workload {
         }
         let lock = products.lock.row().name;
         let mut number = 0;
-        let units = UNITS * (products.past.lock().len() + 1).min(TIMES_MAX) as u64;
+        let units = UNITS * (products.past.lock().len() + 1).min(STOCK_MULTIPLIER_MAX) as u64;
         // A reset whose reply was lost may still run after purchases have begun, so each attempt
         // uses a new product.
         let next = loop {

@@ -32,7 +32,7 @@ const ELECTION_MARGIN: Duration = Duration::from_secs(1);
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum Target {
     /// The server to which Locklab is connected.
-    Used,
+    Connected,
     Leader,
     /// Enough servers to lose the quorum.
     Majority,
@@ -41,7 +41,7 @@ enum Target {
 impl Target {
     /// The name for reports.
     fn label(self, how: How) -> &'static str {
-        if self == Self::Used { "the connected server" } else { self.name(how) }
+        if self == Self::Connected { "the connected server" } else { self.name(how) }
     }
 
     /// The value of `who` in JSON evidence, which must stay stable.
@@ -49,7 +49,7 @@ impl Target {
         match self {
             // Cut-off servers still reach each other, so all of them must be cut off from Locklab.
             Self::Majority if how == How::Cut => "every server",
-            Self::Used => "the server that is used",
+            Self::Connected => "the server that is used",
             Self::Leader => "the leader",
             Self::Majority => "a majority",
         }
@@ -76,13 +76,13 @@ pub async fn unavailable(
     for how in &context.args.hows {
         // Killed servers stay down, so the leader is killed in a new ensemble.
         let rounds: &[&[Target]] = match how {
-            How::Kill => &[&[Target::Used, Target::Majority], &[Target::Leader]],
-            How::Stop | How::Cut => &[&[Target::Used, Target::Leader, Target::Majority]],
+            How::Kill => &[&[Target::Connected, Target::Majority], &[Target::Leader]],
+            How::Stop | How::Cut => &[&[Target::Connected, Target::Leader, Target::Majority]],
         };
         for round in rounds {
             let mut ensemble = Ensemble::open(context, lock).await?;
             for target in *round {
-                ensemble.lose(context, *target, *how, part).await?;
+                ensemble.run_member_loss(context, *target, *how, part).await?;
             }
             ensemble.lab.close().await;
         }
@@ -126,7 +126,7 @@ impl Ensemble {
                 return Ok(living);
             }
             Target::Leader => Some(leader(&self.servers, self.lock.row().backend).await?),
-            Target::Used => match &self.lab.backends().etcd {
+            Target::Connected => match &self.lab.backends().etcd {
                 Ok(etcd) => etcd.member(),
                 Err(_) => living.into_iter().find(|&at| self.servers[at].is_used()),
             },
@@ -138,7 +138,7 @@ impl Ensemble {
     }
 
     /// Sells a product until it is sold out, while servers fail and recover.
-    async fn lose(
+    async fn run_member_loss(
         &mut self,
         context: &Context<'_>,
         target: Target,

@@ -28,7 +28,7 @@ use locklab_shop::{
 };
 
 /// The nodes that are partitioned when the first buyer arrives, and the last of the other three.
-const CUT: [usize; 2] = [3, 4];
+const PARTITIONED_NODES: [usize; 2] = [3, 4];
 const THIRD: usize = 2;
 /// How much further than the TTL clocks are stepped.
 const CLOCK_STEP_MARGIN: Duration = Duration::from_secs(5);
@@ -42,9 +42,9 @@ enum Fault {
     /// The third node crashes, and is restarted empty.
     NodeCrashes,
     /// The clock of the third node is stepped.
-    NodeSteps,
+    NodeClockJump,
     /// The clock of the stock's Redis is stepped.
-    StockSteps,
+    StoreClockJump,
 }
 
 /// A node that has voted crashes and loses its vote. With a restart delay, it does not vote again
@@ -109,7 +109,7 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
     progress.set_message("Advancing a Redlock node's clock");
     let conditions = json!({ "step_ms": step_ms });
     let mut observed =
-        run_buyers(context, &mut testbed, lock, Fault::NodeSteps, conditions).await?;
+        run_buyers(context, &mut testbed, lock, Fault::NodeClockJump, conditions).await?;
     observed.check(part, stepped_claim, observed.is_oversold());
     observed.draw(part);
     control.check(part, control_claim, control.is_second_blocked());
@@ -123,7 +123,7 @@ pub async fn clock(context: &Context<'_>, part: &mut Part) -> Result<(), Scenari
         progress.set_message(format!("Advancing the Redis clock while `{name}` is held"));
         let conditions = json!({ "step_ms": step_ms, "lock": name });
         let observed =
-            run_buyers(context, &mut testbed, lock, Fault::StockSteps, conditions).await?;
+            run_buyers(context, &mut testbed, lock, Fault::StoreClockJump, conditions).await?;
         observed.check(part, claim, observed.final_state.is_exact(1));
     }
     testbed.close().await;
@@ -143,14 +143,14 @@ async fn run_buyers(
     let product = Product::default();
     testbed.until_all_up().await?;
     testbed.labs[0].shop().reset(&product, 1, Some(lock)).await?;
-    let has_nodes = fault != Fault::StockSteps;
+    let has_nodes = fault != Fault::StoreClockJump;
     if has_nodes {
         // Wait until the nodes are marked down, so that they are sent nothing that could arrive
         // later.
-        for node in CUT {
+        for node in PARTITIONED_NODES {
             testbed.nodes[node].take_down(How::Cut).await?;
         }
-        for node in CUT {
+        for node in PARTITIONED_NODES {
             testbed.until_node_state(node, false).await?;
         }
     }
@@ -170,14 +170,14 @@ async fn run_buyers(
             testbed.nodes[THIRD].take_down(How::Kill).await?;
             testbed.nodes[THIRD].recover(How::Kill).await?;
         }
-        Fault::NodeSteps => step(testbed.nodes[THIRD].clock.as_mut(), ttl)?,
-        Fault::StockSteps => step(testbed.stock.clock.as_mut(), ttl)?,
+        Fault::NodeClockJump => step(testbed.nodes[THIRD].clock.as_mut(), ttl)?,
+        Fault::StoreClockJump => step(testbed.stock.clock.as_mut(), ttl)?,
     }
     if has_nodes {
-        for node in CUT {
+        for node in PARTITIONED_NODES {
             testbed.nodes[node].recover(How::Cut).await?;
         }
-        for node in [THIRD].into_iter().chain(CUT) {
+        for node in [THIRD].into_iter().chain(PARTITIONED_NODES) {
             testbed.until_node_state(node, true).await?;
         }
     }
