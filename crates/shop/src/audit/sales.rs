@@ -56,7 +56,7 @@ pub(super) fn judge(tally: &Tally, traces: &Traces<'_>, findings: &mut Findings)
         findings.add("lost sales", [line]);
     }
     findings.add("duplicate sale", duplicate_sales(traces, &sales));
-    findings.add("denied sale", traces.iter().filter_map(denied_sale));
+    findings.add("denied sale", traces.iter().filter_map(unreported_sale));
     let interleaved: Vec<_> = sales.iter().filter_map(|sold| interleaved(traces, sold)).collect();
     let count = interleaved.len() as u64;
     findings.add("stale read", interleaved);
@@ -130,7 +130,7 @@ fn duplicate_sales(traces: &Traces<'_>, sales: &[OrderSale<'_, '_>]) -> Vec<Stri
 }
 
 /// A request that reported no sale, although the ledger has one.
-fn denied_sale(trace: &Trace<'_>) -> Option<String> {
+fn unreported_sale(trace: &Trace<'_>) -> Option<String> {
     let outcome: &str = trace.failure()?.into();
     let sale = trace.sales().next()?;
     Some(format!(

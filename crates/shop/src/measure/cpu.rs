@@ -10,16 +10,16 @@ use tokio::time::Duration;
 /// The CPU time that all threads of this process have used so far.
 #[must_use]
 pub fn here() -> Option<Duration> {
-    used(UsageWho::RUSAGE_SELF)
+    rusage_cpu_time(UsageWho::RUSAGE_SELF)
 }
 
 /// The CPU time of child processes that have ended, and that this process has waited for.
 #[must_use]
 pub fn ended() -> Option<Duration> {
-    used(UsageWho::RUSAGE_CHILDREN)
+    rusage_cpu_time(UsageWho::RUSAGE_CHILDREN)
 }
 
-fn used(who: UsageWho) -> Option<Duration> {
+fn rusage_cpu_time(who: UsageWho) -> Option<Duration> {
     let usage = getrusage(who).ok()?;
     let micros = (usage.user_time() + usage.system_time()).num_microseconds();
     Some(Duration::from_micros(u64::try_from(micros).ok()?))

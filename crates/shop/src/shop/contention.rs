@@ -20,7 +20,7 @@ use locklab_locks::measure::{NOWHERE, Registry};
 
 /// The registry for the lock metrics of a strategy. A strategy that grants no lease gets one that
 /// discards everything, so that it has no such series.
-pub(super) fn registry_of_locks(registry: &Registry, id: StrategyId) -> &Registry {
+pub(super) fn lock_metrics_registry(registry: &Registry, id: StrategyId) -> &Registry {
     if id.row().family == Family::Lock { registry } else { &**NOWHERE }
 }
 
@@ -34,7 +34,7 @@ struct StrategyContention {
     /// Only locks that are held or waited for: bounded by the purchases in flight.
     by_product: Mutex<HashMap<Product, ProductContention>>,
     waiters: Gauge,
-    inside: Gauge,
+    in_critical_section: Gauge,
     peak: Gauge,
     overlaps: Counter,
     handoff: Histogram,
@@ -46,7 +46,7 @@ struct StrategyContention {
 #[derive(Default)]
 struct ProductContention {
     waiting: u32,
-    inside: u32,
+    in_critical_section: u32,
     /// When a holder began to release the lock. `None` if there were no waiters then, or the lock
     /// has been granted since.
     released_at: Option<Instant>,
@@ -57,12 +57,12 @@ impl ContentionTracker {
     #[must_use]
     pub fn new<'a>(of: impl Fn(StrategyId) -> &'a Registry) -> Self {
         let contention = |id: StrategyId| {
-            let registry = registry_of_locks(of(id), id);
+            let registry = lock_metrics_registry(of(id), id);
             let lock = [("lock", id.row().name)];
             StrategyContention {
                 by_product: Mutex::default(),
                 waiters: def::LOCK_WAITERS.gauge(registry, &lock),
-                inside: def::CRITICAL_SECTIONS.gauge(registry, &lock),
+                in_critical_section: def::CRITICAL_SECTIONS.gauge(registry, &lock),
                 peak: def::CRITICAL_SECTIONS_PEAK.gauge(registry, &lock),
                 overlaps: def::CRITICAL_SECTION_OVERLAPS.counter(registry, &lock),
                 handoff: def::LOCK_HANDOFF.histogram(registry, &lock),
@@ -95,12 +95,12 @@ impl ContentionTracker {
         let mut by_product = contention.by_product.lock();
         for Item { product, .. } in items {
             let counts = by_product.entry(product.clone()).or_default();
-            counts.inside += 1;
-            if counts.inside > 1 {
+            counts.in_critical_section += 1;
+            if counts.in_critical_section > 1 {
                 contention.overlaps.increment(1);
             }
-            contention.peak_since_scrape.fetch_max(counts.inside, Ordering::Relaxed);
-            contention.inside.increment(1);
+            contention.peak_since_scrape.fetch_max(counts.in_critical_section, Ordering::Relaxed);
+            contention.in_critical_section.increment(1);
         }
         Inside { contention, items }
     }
@@ -110,7 +110,9 @@ impl ContentionTracker {
     #[must_use]
     pub fn at(&self, strategy: StrategyId, product: &Product) -> (u32, u32) {
         let by_product = self.strategies[strategy].by_product.lock();
-        by_product.get(product).map_or((0, 0), |counts| (counts.waiting, counts.inside))
+        by_product
+            .get(product)
+            .map_or((0, 0), |counts| (counts.waiting, counts.in_critical_section))
     }
 
     /// The products with a request in flight on this instance.
@@ -126,8 +128,11 @@ impl ContentionTracker {
     pub fn show_peaks(&self) {
         for contention in self.strategies.values() {
             let by_product = contention.by_product.lock();
-            let inside = by_product.values().map(|counts| counts.inside).max().unwrap_or(0);
-            contention.peak.set(contention.peak_since_scrape.swap(inside, Ordering::Relaxed));
+            let in_critical_section =
+                by_product.values().map(|counts| counts.in_critical_section).max().unwrap_or(0);
+            contention
+                .peak
+                .set(contention.peak_since_scrape.swap(in_critical_section, Ordering::Relaxed));
         }
     }
 }
@@ -143,7 +148,7 @@ impl StrategyContention {
         let Entry::Occupied(mut entry) = by_product.entry(product.clone()) else { return None };
         let counts = entry.get_mut();
         let result = update(counts);
-        if counts.waiting == 0 && counts.inside == 0 {
+        if counts.waiting == 0 && counts.in_critical_section == 0 {
             entry.remove();
         }
         Some(result)
@@ -194,8 +199,8 @@ pub struct Inside<'a> {
 impl Drop for Inside<'_> {
     fn drop(&mut self) {
         for Item { product, .. } in self.items {
-            self.contention.inside.decrement(1);
-            self.contention.update(product, |counts| counts.inside -= 1);
+            self.contention.in_critical_section.decrement(1);
+            self.contention.update(product, |counts| counts.in_critical_section -= 1);
         }
     }
 }

@@ -137,7 +137,7 @@ impl Shop {
 
     /// Returns the holders of one strategy's locks, and the lookups that failed. No other lock
     /// service is asked.
-    pub(super) async fn locks_under(
+    pub(super) async fn holders_for_strategy(
         &self,
         strategy: StrategyId,
         products: &[Product],

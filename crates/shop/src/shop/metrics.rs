@@ -5,7 +5,7 @@ use metrics::{Counter, Gauge, Histogram};
 use strum::IntoStaticStr;
 use tokio::time::Duration;
 
-use super::contention::{ContentionTracker, registry_of_locks};
+use super::contention::{ContentionTracker, lock_metrics_registry};
 use crate::{
     lock_free::metrics::SaleMetrics,
     measure::definitions as def,
@@ -78,7 +78,7 @@ impl StrategyMetrics {
             purchases: def::PURCHASES.counters(registry, &lock, "outcome"),
             sales: SaleMetrics::new(registry, name),
             retries: def::PURCHASE_RETRIES.counter(registry, &lock),
-            lock: LockMetrics::new(registry_of_locks(registry, id), name),
+            lock: LockMetrics::new(lock_metrics_registry(registry, id), name),
         }
     }
 }

@@ -167,7 +167,8 @@ impl Shop {
                     let Some(watchlist) = watchlist else { continue };
                     let products = watchlist.due();
                     if !products.is_empty() {
-                        let (held, unseen) = self.locks_under(lock_of(id), &products).await;
+                        let (held, unseen) =
+                            self.holders_for_strategy(lock_of(id), &products).await;
                         watchlist.update(&products, &held, unseen.is_empty());
                     }
                     watchlist.publish();

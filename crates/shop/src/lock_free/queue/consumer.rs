@@ -76,7 +76,7 @@ pub struct Consumers {
 }
 
 /// How serving a ticket ended.
-enum Served {
+enum TicketOutcome {
     /// The ticket has its answer.
     Completed,
     /// This server is no longer the consumer, or will soon not be.
@@ -261,8 +261,8 @@ impl Consumers {
                 self.serve(product, lease, &head),
             );
             match served {
-                Ok(Served::Completed) => done = Some(head),
-                Ok(Served::LostLeadership) => break,
+                Ok(TicketOutcome::Completed) => done = Some(head),
+                Ok(TicketOutcome::LostLeadership) => break,
                 Err(error) if error.is_crash() => return Err(error),
                 // A write may still land. A newer token must bar it before the next ticket.
                 Err(error) if error.is_unknown() => return Err(error),
@@ -299,7 +299,7 @@ impl Consumers {
         product: &Product,
         lease: &mut Lease,
         head: &Head,
-    ) -> Result<Served, BackendError> {
+    ) -> Result<TicketOutcome, BackendError> {
         let ticket = &head.ticket;
         let faults = self.tickets.faults(ticket).await?;
         let order_id = &ticket.key.order_id;
@@ -323,12 +323,12 @@ impl Consumers {
         Head { ticket, deadline, .. }: &Head,
         faults: &Faults,
         recorder: &mut OrderRecorder,
-    ) -> Result<Served, BackendError> {
+    ) -> Result<TicketOutcome, BackendError> {
         let Ticket { key, quantity, .. } = ticket;
         let fencing_token = lease.fencing_token();
         if !faults.is_empty() && self.tickets.answer(key).await?.is_some() {
             // No fault is injected for a request that has left.
-            return Ok(Served::Completed);
+            return Ok(TicketOutcome::Completed);
         }
         faults.inject(Step::Read).await?;
         let since_ns = recorder.now();
@@ -340,7 +340,7 @@ impl Consumers {
         )?;
         if answer.is_some() {
             // The request has given up, or the ticket was served before.
-            return Ok(Served::Completed);
+            return Ok(TicketOutcome::Completed);
         }
         let is_on_sale = generation.is_some_and(|it| !it.is_closed() && it == key.generation);
         let Some(snapshot) = snapshot.filter(|_| is_on_sale) else {
@@ -360,11 +360,11 @@ impl Consumers {
         }
         faults.inject(Step::Work).await?;
         if !self.work(ticket, lease).await {
-            return Ok(Served::LostLeadership);
+            return Ok(TicketOutcome::LostLeadership);
         }
         faults.inject(Step::BeforeWrite).await?;
         if lease.is_lost() {
-            return Ok(Served::LostLeadership);
+            return Ok(TicketOutcome::LostLeadership);
         }
         faults.inject(Step::Write).await?;
         if Instant::now() >= *deadline {
@@ -389,10 +389,10 @@ impl Consumers {
                 }
                 let items = [Item { product: product.clone(), quantity: *quantity }];
                 self.oversells.count(&self.stock, StrategyId::Queue, &items, &sales).await;
-                Served::Completed
+                TicketOutcome::Completed
             }
-            WriteOutcome::Repeated(_) => Served::Completed,
-            WriteOutcome::Fenced => Served::LostLeadership,
+            WriteOutcome::Repeated(_) => TicketOutcome::Completed,
+            WriteOutcome::Fenced => TicketOutcome::LostLeadership,
             WriteOutcome::Reset | WriteOutcome::Absent { .. } | WriteOutcome::SoldOut { .. } => {
                 return self.conclude(ticket, Outcome::Conflict, ItemResult::default()).await;
             }
@@ -423,7 +423,7 @@ impl Consumers {
         ticket: &Ticket,
         outcome: Outcome,
         line: ItemResult,
-    ) -> Result<Served, BackendError> {
+    ) -> Result<TicketOutcome, BackendError> {
         let order = ticket.key.order.clone();
         let reset = outcome == Outcome::Conflict;
         let answer = StoredResult { order, outcome, reset, order_id: None, lines: vec![line] };
@@ -431,7 +431,7 @@ impl Consumers {
         let mut key = ticket.key.clone();
         key.ttl = key.ttl.min(ttl_max);
         self.stock.conclude(&key, answer).await?;
-        Ok(Served::Completed)
+        Ok(TicketOutcome::Completed)
     }
 }
 

@@ -43,7 +43,7 @@ type Page =
 
 /// The answer to records: nothing, or the histories that there are too many of, and the generations
 /// of products that have no place for one.
-type Added = Option<(Vec<String>, String)>;
+type AppendReply = Option<(Vec<String>, String)>;
 
 /// Records of one product, and whether there may be a place for them.
 type Batch<'a> = (&'a [PendingRecord], bool);
@@ -129,7 +129,7 @@ impl RedisStock {
         for batches in all.chunks(PRODUCTS_PER_CALL) {
             pipe.add_command(self.call(batches));
         }
-        let mut added: Vec<Added> = self.redis.pipeline(Op::Record, &pipe).await?;
+        let mut added: Vec<AppendReply> = self.redis.pipeline(Op::Record, &pipe).await?;
         let now = Instant::now();
         for (_, generations) in added.iter().flatten() {
             let found = generations.split_ascii_whitespace().map(|it| (it.to_owned(), now));
@@ -181,7 +181,7 @@ impl RedisStock {
                 self.redis.command::<i64>(Op::Record, &delete).await.ok();
             }
             let add = ScriptCall::written(&scripts::RECORD, self.call(&[(*pending, has_slot > 0)]));
-            self.redis.script::<Added>(Op::Record, &add).await?;
+            self.redis.script::<AppendReply>(Op::Record, &add).await?;
         }
         Ok(())
     }

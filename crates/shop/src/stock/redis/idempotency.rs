@@ -62,7 +62,7 @@ pub fn refused(cause: impl Into<Cause>) -> BackendError {
 
 impl RedisStock {
     /// The key of the list that names the results of a product.
-    fn answers<'a>(&'a self, product: &'a Product) -> RedisKey<'a, &'a Product> {
+    fn result_index_key<'a>(&'a self, product: &'a Product) -> RedisKey<'a, &'a Product> {
         self.redis.key("answers:", product)
     }
 
@@ -74,7 +74,7 @@ impl RedisStock {
         generation: &str,
     ) -> Result<(), BackendError> {
         let mut list = redis::cmd("LRANGE");
-        list.arg(self.answers(product)).arg(0).arg(DELETE_BATCH - 1);
+        list.arg(self.result_index_key(product)).arg(0).arg(DELETE_BATCH - 1);
         loop {
             let listed: Vec<String> = self.redis.command(Op::Reset, &list).await?;
             if listed.is_empty() {
@@ -86,7 +86,7 @@ impl RedisStock {
                 let answer = format!("{generation}:{name}");
                 delete.arg(self.redis.key_beside(product.as_str(), "answer:", answer));
             }
-            pipeline.ltrim(self.answers(product), DELETE_BATCH as isize, -1).ignore();
+            pipeline.ltrim(self.result_index_key(product), DELETE_BATCH as isize, -1).ignore();
             let () = self.redis.pipeline(Op::Reset, &pipeline).await?;
         }
     }
@@ -100,7 +100,7 @@ impl IdempotencyStore for RedisStock {
         ttl: Duration,
     ) -> Result<IdempotencyState, BackendError> {
         let mut begin = ScriptCall::of(&idempotency_scripts::BEGIN, 2);
-        begin.arg(answer_key(&self.redis, key)).arg(self.answers(&key.product));
+        begin.arg(answer_key(&self.redis, key)).arg(self.result_index_key(&key.product));
         begin.arg(in_progress_marker(key)).arg(ttl.as_millis().max(1) as u64);
         begin.arg(key.name.as_str()).arg(ttl_ms(key));
         // This replays a sale whose original request may have got no response.
