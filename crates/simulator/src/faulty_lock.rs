@@ -68,7 +68,7 @@ pub struct FaultyLock {
 }
 
 impl FaultyLock {
-    fn is(&self, bug: LockBug) -> bool {
+    fn has_bug(&self, bug: LockBug) -> bool {
         self.blunder == Some(bug)
     }
 
@@ -76,7 +76,8 @@ impl FaultyLock {
     fn deadline(&self, claim: &Claim, deadline: Instant, is_new: bool) -> Instant {
         let now = Instant::now();
         let key = format!("lock:{}", claim.name);
-        let deadline = if self.is(LockBug::CountsFromAnswer) { now + claim.ttl } else { deadline };
+        let deadline =
+            if self.has_bug(LockBug::CountsFromAnswer) { now + claim.ttl } else { deadline };
         let left = (0..).map_while(|number| {
             self.network.with(number, |server| match server.data().left_ms(&key) {
                 Reply::Number(left) if server.text(&key)? == claim.token.as_str() => Some(left),
@@ -115,7 +116,7 @@ impl Lock for FaultyLock {
                 Attempt::Granted(Grant { deadline, ..grant })
             }
             Attempt::Outvoted { votes, .. }
-                if votes.granted > 0 && self.is(LockBug::MinorityHolds) =>
+                if votes.granted > 0 && self.has_bug(LockBug::MinorityHolds) =>
             {
                 Attempt::Granted(Grant::until(Instant::now() + claim.ttl))
             }
@@ -130,7 +131,7 @@ impl Lock for FaultyLock {
     async fn renew(&self, claim: &Claim) -> Result<Option<Instant>, BackendError> {
         self.condition.wait_for_resume().await;
         match self.lock.renew(claim).await {
-            Err(_) if self.is(LockBug::TrustsSilence) => Ok(Some(Instant::now() + claim.ttl)),
+            Err(_) if self.has_bug(LockBug::TrustsSilence) => Ok(Some(Instant::now() + claim.ttl)),
             renewed => Ok(renewed?.map(|it| self.deadline(claim, it, false))),
         }
     }
@@ -140,7 +141,7 @@ impl Lock for FaultyLock {
     }
 
     async fn undo(&self, claim: &Claim) -> Result<ReleaseOutcome, BackendError> {
-        if self.is(LockBug::LeavesClaims) {
+        if self.has_bug(LockBug::LeavesClaims) {
             return Ok(ReleaseOutcome::Released);
         }
         self.lock.undo(claim).await
@@ -159,7 +160,7 @@ impl Lock for FaultyLock {
 impl Waitable for FaultyLock {
     async fn subscribe(&self, name: &Name) -> Result<Option<Subscription>, BackendError> {
         let subscription = self.lock.subscribe(name).await?;
-        if self.is(LockBug::HearsNothing) {
+        if self.has_bug(LockBug::HearsNothing) {
             return Ok(Some(Subscription::new(Arc::default(), subscription)));
         }
         Ok(subscription)

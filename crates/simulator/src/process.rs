@@ -30,7 +30,7 @@ use crate::{
 /// A placeholder URL. Clients connect to the simulated servers regardless.
 const URL: &str = "redis://in-memory/";
 /// Why a strategy cannot be used.
-const ABSENT: &str = "its backend is not simulated";
+const NOT_SIMULATED: &str = "its backend is not simulated";
 /// How many records are kept of the product.
 const RECORDS_MAX: u32 = 1_000;
 /// How many buyers may wait in a queue.
@@ -91,7 +91,7 @@ impl Process {
             };
             Ok(Arc::new(RedlockClient::connect_through(&connectors, &options, registry).await?))
         } else {
-            Err(ABSENT.to_owned())
+            Err(NOT_SIMULATED.to_owned())
         };
         let backends = Backends { redlock, ..clients(network, number).await? };
         let (releases, task) = release::channel();
@@ -146,11 +146,11 @@ async fn clients(network: &Network, number: usize) -> Result<Backends, Box<dyn E
     Ok(Backends {
         redis: Arc::new(redis_client(network, number).await?),
         private: Vec::new(),
-        redlock: Err(ABSENT.to_owned()),
-        etcd: Err(ABSENT.to_owned()),
-        zookeeper: Err(ABSENT.to_owned()),
-        postgres: Err(ABSENT.to_owned()),
-        mysql: Err(ABSENT.to_owned()),
+        redlock: Err(NOT_SIMULATED.to_owned()),
+        etcd: Err(NOT_SIMULATED.to_owned()),
+        zookeeper: Err(NOT_SIMULATED.to_owned()),
+        postgres: Err(NOT_SIMULATED.to_owned()),
+        mysql: Err(NOT_SIMULATED.to_owned()),
         lock_prefix: None,
     })
 }

@@ -20,7 +20,7 @@ pub(super) enum Role {
 
 impl Role {
     /// The specification: whether this role may be granted beside these holders.
-    pub(super) fn fits(self, holders: &[Self]) -> bool {
+    pub(super) fn is_compatible_with(self, holders: &[Self]) -> bool {
         match self {
             Self::Permit(permits) => holders.len() < permits as usize,
             Self::Writer => holders.is_empty(),
@@ -91,7 +91,8 @@ pub(super) fn progress_violation(history: &[Operation]) -> Option<String> {
         let overlaps = |span: &Range<u64>| span.start <= waited.end && since <= span.end;
         let holders = others().filter(|other| other.held.as_ref().is_some_and(overlaps));
         let holders: Vec<Role> = holders.map(|holder| holder.role).collect();
-        let was_free = role.fits(&holders) && !writers().any(|writer| overlaps(&writer.waited));
+        let was_free =
+            role.is_compatible_with(&holders) && !writers().any(|writer| overlaps(&writer.waited));
         // A waiter is not notified when its owner acquires the lock elsewhere.
         let follows_owner = matches!(role, Role::Owner(_)) && !holders.is_empty();
         (was_free && !follows_owner)

@@ -123,7 +123,7 @@ impl<'a> Run<'a> {
     }
 
     /// Cuts off a client's process. To Redis, that is the same as a pause or a crash.
-    fn silence(&self, client: &Buyer, length: Duration) {
+    fn partition_client(&self, client: &Buyer, length: Duration) {
         let until_ms = self.network.now_ms() + length.as_millis() as u64;
         self.network.cut(Cut { host: client.process, server: 0, until_ms });
     }
@@ -187,7 +187,7 @@ impl<'a> Run<'a> {
             }
             Ok(Err(error)) => error.to_string(),
             Err(_) if crashes => {
-                self.silence(client, 2 * TTL);
+                self.partition_client(client, 2 * TTL);
                 "crashed while waiting".to_owned()
             }
             Err(_) => "cancelled while waiting".to_owned(),
@@ -198,7 +198,9 @@ impl<'a> Run<'a> {
     /// Works under a lease, and returns how it ended.
     async fn hold(&self, number: usize, client: &Buyer, role: Role, lease: Lease) -> String {
         let holders = self.valid_leases();
-        if is_valid(&lease) && !role.fits(&holders.values().copied().collect::<Vec<_>>()) {
+        if is_valid(&lease)
+            && !role.is_compatible_with(&holders.values().copied().collect::<Vec<_>>())
+        {
             let holders: Vec<_> = holders.keys().map(usize::to_string).collect();
             let holders = holders.join(", ");
             self.report(format!("client {number} got a lease that conflicts with: {holders}"));
@@ -210,7 +212,7 @@ impl<'a> Run<'a> {
         }
         let action = client.fault.map(|fault| fault.action);
         if let Some(Action::Pause(length)) = action {
-            self.silence(client, length / SPEEDUP);
+            self.partition_client(client, length / SPEEDUP);
             time::sleep(length / SPEEDUP).await;
         }
         let is_expired = time::timeout(client.work, ended).await.is_ok();
@@ -228,7 +230,7 @@ impl<'a> Run<'a> {
         let deadline = lease.deadline();
         let outcome = lease.release().await;
         let is_gone = matches!(outcome, ReleaseOutcome::Expired | ReleaseOutcome::Stolen);
-        if is_gone && deadline.is_some_and(is_ahead) {
+        if is_gone && deadline.is_some_and(is_unexpired) {
             self.report(format!("client {number} lost its lease before its deadline"));
         }
         <&str>::from(outcome).to_owned()
@@ -255,12 +257,12 @@ impl<'a> Run<'a> {
 }
 
 /// Whether a deadline has not passed, with a margin for the drift of the server's clock.
-fn is_ahead(deadline: Instant) -> bool {
+fn is_unexpired(deadline: Instant) -> bool {
     deadline > Instant::now() + TTL / 100
 }
 
 fn is_valid(lease: &Lease) -> bool {
-    !lease.has_ended() && lease.deadline().is_none_or(is_ahead)
+    !lease.has_ended() && lease.deadline().is_none_or(is_unexpired)
 }
 
 fn describe((operation, client): (&Operation, &Buyer)) -> String {
