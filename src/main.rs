@@ -11,13 +11,13 @@ use nix::sys::prctl;
 static ALLOCATOR: MiMalloc = MiMalloc;
 
 fn main() -> ExitCode {
-    small_pages();
+    disable_huge_pages();
     locklab::program::run()
 }
 
 /// Disables transparent huge pages, here and in child processes. The allocator requests them, but
 /// they add 17 MB to an idle server and do not make purchases cheaper.
-fn small_pages() {
+fn disable_huge_pages() {
     // An old kernel may reject this, which is harmless.
     #[cfg(target_os = "linux")]
     prctl::set_thp_disable(true).ok();

@@ -140,13 +140,14 @@ impl Telemetry {
 /// The log filter is not valid.
 pub fn start_log(config: &Config) -> Result<(), TelemetryError> {
     let directives = config.log.as_deref().unwrap_or("locklab::configuration=warn");
-    let log = lines(config.log_format, None, above_progress).with_filter(filter(directives)?);
+    let log =
+        lines(config.log_format, None, stderr_clearing_progress).with_filter(filter(directives)?);
     tracing_subscriber::registry().with(log).init();
     Ok(())
 }
 
 /// Standard error, after clearing a terminal's progress line. It is soon redrawn below the output.
-fn above_progress() -> io::Stderr {
+fn stderr_clearing_progress() -> io::Stderr {
     let mut stderr = io::stderr();
     if stderr.is_terminal() {
         // An error only means that the output is closed.

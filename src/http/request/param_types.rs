@@ -36,7 +36,7 @@ pub trait Input: Sized {
     const TYPES: &'static [Type] = &[Type::String];
     /// The types that the API description declares. Code generators handle unions badly, so numbers
     /// and booleans leave out that they are also accepted as strings.
-    const DECLARED: &'static [Type] = Self::TYPES;
+    const SCHEMA_TYPES: &'static [Type] = Self::TYPES;
 
     /// Reads a value from its text in a query string or a JSON body. `None`: the text is not valid.
     fn parse(text: &str) -> Option<Self>;
@@ -44,7 +44,7 @@ pub trait Input: Sized {
     fn schema() -> ObjectBuilder;
 
     fn typed() -> ObjectBuilder {
-        ObjectBuilder::new().schema_type(match Self::DECLARED {
+        ObjectBuilder::new().schema_type(match Self::SCHEMA_TYPES {
             [only] => SchemaType::new(only.clone()),
             types => SchemaType::from_iter(types.iter().cloned()),
         })
@@ -67,7 +67,7 @@ pub type Extensions = BoundedInt<u32, 0, EXTENSIONS_MAX>;
 impl<T: TryFrom<u64>, const MIN: u64, const MAX: u64> Input for BoundedInt<T, MIN, MAX> {
     // Forms and typed clients may send every number as a string.
     const TYPES: &'static [Type] = &[Type::Integer, Type::String];
-    const DECLARED: &'static [Type] = &[Type::Integer];
+    const SCHEMA_TYPES: &'static [Type] = &[Type::Integer];
 
     fn parse(text: &str) -> Option<Self> {
         let number = whole_number(text).filter(|it| (MIN..=MAX).contains(it))?;
@@ -187,7 +187,7 @@ impl Input for Fault {
 
 impl Input for bool {
     const TYPES: &'static [Type] = &[Type::Boolean, Type::String];
-    const DECLARED: &'static [Type] = &[Type::Boolean];
+    const SCHEMA_TYPES: &'static [Type] = &[Type::Boolean];
 
     fn parse(text: &str) -> Option<Self> {
         text.parse().ok()
@@ -339,8 +339,9 @@ pub fn text_of(value: &Value, types: &[Type]) -> Option<String> {
             // JSON has one kind of number, so 1.0 is as valid as 1, up to the size at which a float
             // is no longer exact. Negative and fractional numbers are rejected here, because no
             // parameter takes them, but their text could pass for the name of a product.
-            const EXACT_MAX: f64 = 9_007_199_254_740_992.0;
-            let whole = |float: &f64| float.fract() == 0.0 && (0.0..=EXACT_MAX).contains(float);
+            const F64_INTEGER_MAX: f64 = 9_007_199_254_740_992.0;
+            let whole =
+                |float: &f64| float.fract() == 0.0 && (0.0..=F64_INTEGER_MAX).contains(float);
             let number =
                 number.as_u64().or_else(|| number.as_f64().filter(whole).map(|it| it as u64));
             number.map(|number| number.to_string())

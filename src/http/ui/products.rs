@@ -135,7 +135,7 @@ struct AuditSummary {
     verdict: Verdict,
     lock_outcome: Option<LockOutcome>,
     /// Whether the store may have lost sales, so that it cannot rule out an oversell.
-    may_lack_sales: bool,
+    may_have_lost_sales: bool,
     /// The strategy of the latest recorded purchase, which another process may have made.
     last_lock: Option<String>,
 }
@@ -149,7 +149,7 @@ impl AuditSummary {
         let lock_outcome =
             LockOutcome::of(tally, verdict.ok, events.any(|event| event.kind == refused));
         let last_lock = history.last().map(|record| String::from(&*record.lock));
-        Self { tally: *tally, verdict, lock_outcome, may_lack_sales: *is_replaced, last_lock }
+        Self { tally: *tally, verdict, lock_outcome, may_have_lost_sales: *is_replaced, last_lock }
     }
 
     /// The result: green if correct, red if not, and uncoloured if unknown.
@@ -157,7 +157,7 @@ impl AuditSummary {
         let Some(lock_outcome) = self.lock_outcome else {
             return html! { span.pill { "nothing sold" } };
         };
-        let is_unsure = self.may_lack_sales && lock_outcome.is_right();
+        let is_unsure = self.may_have_lost_sales && lock_outcome.is_right();
         html! {
             span.pill.(if is_unsure { "seen" } else { reports::colour(lock_outcome) }) {
                 (lock_outcome.words())
@@ -282,7 +282,7 @@ fn draw(
         picture.cut(if is_local_clock { clock::now_ns() } else { last_ns });
     }
     let strategies: BTreeSet<&str> = evidence.history.iter().map(|it| &*it.lock).collect();
-    let every = match audit_summary.may_lack_sales {
+    let every = match audit_summary.may_have_lost_sales {
         true => "Every unit in the remaining records",
         false => "Every unit",
     };
