@@ -9,7 +9,7 @@ use std::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, list, measured_by, read, text},
+    binary::{command, list, measured_with_runner, read, text},
     locklab_server::{Server, until},
 };
 
@@ -31,7 +31,7 @@ fn report(flags: &[&str], input: &str) -> (i32, Value) {
 /// Like `report`, for a run that must be conclusive.
 fn measured(flags: &[&str], input: &str) -> (i32, Value) {
     let flags = [&["--json"], flags].concat();
-    read(&measured_by(|| run(&flags, input)))
+    read(&measured_with_runner(|| run(&flags, input)))
 }
 
 /// What was seen of each check whose claim contains this, and the verdict on it.

@@ -7,7 +7,7 @@ use std::{
     process::{Command, Output, Stdio},
 };
 
-use crate::support::binary::{command, measured, measured_by, text, usage_error};
+use crate::support::binary::{command, measured, measured_with_runner, text, usage_error};
 
 /// A scenario that has soon found out that it cannot be done, for there is no such database.
 const SCENARIO: [&str; 4] =
@@ -98,7 +98,7 @@ fn failure_to_write_the_report_is_an_error() {
         let stderr = text(&lost.stderr);
         assert!(stderr.contains("cannot write the report: No space left"), "{form}: {stderr}");
         assert_eq!(lost.status.code(), Some(2), "{form}");
-        let read = measured_by(|| {
+        let read = measured_with_runner(|| {
             let mut race = command(&race);
             let mut child = race.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
             drop(child.stdout.take());

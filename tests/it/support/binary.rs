@@ -78,7 +78,7 @@ pub async fn measured(mut scenario: Command) -> Output {
 }
 
 /// Like `measured`, for a scenario that needs a custom runner, such as an interactive one.
-pub fn measured_by(run: impl FnMut() -> Output) -> Output {
+pub fn measured_with_runner(run: impl FnMut() -> Output) -> Output {
     retry_stalls(&test_name(), "(custom runner)", run)
 }
 
