@@ -1,4 +1,4 @@
-//! A fix that the report calls verified also passes when it is made in the program's source.
+//! A fix that the report advises also passes when it is made in the program's source.
 
 use std::fs;
 
@@ -44,4 +44,34 @@ async fn exhaustive_serializable() {
     let connect = "autocommit=True)\n";
     let raised = format!("{connect}db.isolation_level = psycopg.IsolationLevel.SERIALIZABLE\n");
     assert_fix("write_skew", "serializable", [connect, &raised]).await;
+}
+
+/// The program fails with this anomaly, and passes once the advice is followed.
+async fn assert_advice(db: &str, variant: &str, anomaly: &str) {
+    let check = async |suffix: &str| {
+        let program = format!("--setup 'python aborts.py setup' -- python aborts.py {variant}");
+        report(check_app(&format!("--json --db {db} {program} {suffix}"))).await
+    };
+    let (code, broken) = check("").await;
+    assert!(code == 1 && broken["findings"][0]["anomaly"] == anomaly, "{broken:#}");
+    let (code, fixed) = check("fixed").await;
+    assert_eq!((code, verdict(&fixed)), (0, "ok"), "{fixed:#}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_gap_lock() {
+    assert_advice("mysql", "gap_lock", "gap-lock").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_lock_upgrade() {
+    assert_advice("mysql", "lock_upgrade", "lock-upgrade").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_missing_retry() {
+    assert_advice("postgres", "missing_retry", "missing-retry").await;
 }

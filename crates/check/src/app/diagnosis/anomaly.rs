@@ -7,6 +7,7 @@ use crate::app::{
     comparison::{difference::DifferenceKind, ignore::Ignored, record::Source},
     database::table,
     diagnosis::{
+        deadlock,
         history::History,
         locks, stale_read,
         vocabulary::{Anomaly, Explanation},
@@ -49,13 +50,16 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored
     let explanation = match harm.verdict {
         Verdict::Retry | Verdict::Repeat => retry(&history, harm),
         _ if run.plan.pauses.is_empty() => None,
-        Verdict::Deadlock => locks::lock_order(&history),
+        Verdict::Deadlock => deadlock::explain(&history),
         Verdict::LeaseExpired => expired_lock(&history, stale_read()),
         Verdict::Cache => stale_cache(&history).or_else(stale_read),
         Verdict::Leftover => {
             job_before_commit(&history).or_else(|| partial_commit(&history, &harmed))
         }
         _ => job_before_commit(&history)
+            .or_else(|| {
+                deadlock::missing_retry(&history).filter(|_| harm.verdict == Verdict::Error)
+            })
             .or_else(|| locks::ignored_refusal(&history))
             .or_else(|| locks::ignored_empty_lock(&history, serial))
             .or_else(|| ignored_row_count(&history, serial, &is_ignored))

@@ -1,7 +1,6 @@
-//! Explains why a lock that the code takes did not prevent a race, and why two locks deadlock.
+//! Explains why a lock that the code takes did not prevent a race.
 
 use crate::app::{
-    actors::Event,
     diagnosis::{
         history::History,
         stale_read::StaleRead,
@@ -11,7 +10,7 @@ use crate::app::{
     run::Run,
     traffic::{
         gate::Step,
-        reply::{Conflict, Reply},
+        reply::Reply,
         statement::{Kind, Statement},
     },
 };
@@ -210,47 +209,4 @@ fn held_before(
         .beside([lock])
         .beside(history.twin(lock)),
     )
-}
-
-/// Each of two actors waits for what the other one locked first.
-pub(super) fn lock_order(history: &History<'_>) -> Option<Explanation> {
-    let victim =
-        history.all().find(|it| history[*it].reply.conflict() == Some(Conflict::Deadlock))?;
-    let waits = history.run.events.iter().filter_map(|event| match *event {
-        Event::Waited(index) if history[index].slot != history[victim].slot => Some(index),
-        _ => None,
-    });
-    let next = history
-        .of_others(victim)
-        .filter(|it| history.time(*it).abs_diff(history.time(victim)) == 1);
-    let holder = |wanted: usize, waiter: usize| {
-        let wanted = &history[wanted].statement;
-        let is_same_row = |it: &usize| {
-            let held = &history[*it].statement;
-            let values = |it: &Statement| {
-                if it.clauses.filter_values.is_empty() {
-                    it.clauses.values.clone()
-                } else {
-                    it.clauses.filter_values.clone()
-                }
-            };
-            held.kind == Kind::Write
-                && !held.has("share")
-                && held.tables == wanted.tables
-                && values(held) == values(wanted)
-        };
-        history.before(waiter).find(is_same_row)
-    };
-    waits.chain(next).find_map(|waiter| {
-        let held = [holder(victim, waiter)?, holder(waiter, victim)?];
-        Some(
-            Explanation::new(
-                Anomaly::LockOrder,
-                "The two take the same locks in opposite orders, so each waits for the other.",
-                "Take them in one order everywhere, for example sorted by id. Also retry a transaction that fails with a deadlock.",
-            )
-            .at(&[held[1], victim])
-            .beside([held[0], waiter]),
-        )
-    })
 }

@@ -29,6 +29,12 @@ pub(crate) enum Anomaly {
     StaleCache,
     #[strum(to_string = "Lock order")]
     LockOrder,
+    #[strum(to_string = "Gap lock")]
+    GapLock,
+    #[strum(to_string = "Lock upgrade")]
+    LockUpgrade,
+    #[strum(to_string = "Missing retry")]
+    MissingRetry,
     #[strum(to_string = "Partial commit")]
     PartialCommit,
     #[strum(to_string = "Unrecognized repeat")]

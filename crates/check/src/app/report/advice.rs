@@ -130,7 +130,9 @@ fn fix(finding: &Finding, explanation: &Explanation) -> Fix {
 /// operations refuse each other without concurrency.
 fn guide(verdict: Verdict, anomaly: Option<Anomaly>, is_exclusive: bool) -> Option<&'static str> {
     Some(match (verdict, anomaly) {
-        (Verdict::Deadlock, _) => "docs/symptoms.md#deadlock-detected",
+        (Verdict::Deadlock, _) | (_, Some(Anomaly::MissingRetry)) => {
+            "docs/symptoms.md#deadlock-detected"
+        }
         (Verdict::Retry, _) => "docs/symptoms.md#a-webhook-arrives-twice",
         (_, Some(Anomaly::JobBeforeCommit)) => "docs/symptoms.md#a-job-cannot-find-its-row",
         (Verdict::Error, Some(Anomaly::MissingRow)) => {

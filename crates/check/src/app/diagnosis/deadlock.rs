@@ -1,0 +1,156 @@
+//! Explains why the database aborted a transaction: a deadlock, or a serialization failure.
+
+use crate::app::{
+    actors::Event,
+    diagnosis::{
+        history::History,
+        vocabulary::{Anomaly, Explanation},
+    },
+    traffic::{
+        reply::Conflict,
+        statement::{Kind, Statement},
+    },
+};
+
+const RETRY: &str = "Also retry a transaction that fails with a deadlock.";
+
+/// The steps of a deadlock: the one that the database aborted, and the one that waited for it.
+type Cycle = [usize; 2];
+
+pub(super) fn explain(history: &History<'_>) -> Option<Explanation> {
+    let victim =
+        history.all().find(|it| history[*it].reply.conflict() == Some(Conflict::Deadlock))?;
+    let waits = history.run.events.iter().filter_map(|event| match *event {
+        Event::Waited(index) if history[index].slot != history[victim].slot => Some(index),
+        _ => None,
+    });
+    let next = history
+        .of_others(victim)
+        .filter(|it| history.time(*it).abs_diff(history.time(victim)) == 1);
+    waits.chain(next).map(|waiter| [victim, waiter]).find_map(|cycle| {
+        gap_lock(history, cycle)
+            .or_else(|| lock_order(history, cycle))
+            .or_else(|| lock_upgrade(history, cycle))
+    })
+}
+
+/// The values that identify the row of a statement.
+fn row(statement: &Statement) -> &[String] {
+    let clauses = &statement.clauses;
+    if clauses.filter_values.is_empty() { &clauses.values } else { &clauses.filter_values }
+}
+
+fn is_insert(statement: &Statement) -> bool {
+    statement.normalized.starts_with("insert ")
+}
+
+/// For each step of the cycle, an earlier step of its transaction that `is_held` accepts.
+fn held(
+    history: &History<'_>,
+    cycle: Cycle,
+    is_held: impl Fn(usize, usize) -> bool,
+) -> Option<[usize; 2]> {
+    let [one, other] = [0, 1].map(|side| {
+        let mut earlier = history.before(cycle[side]);
+        earlier
+            .find(|it| history.share_transaction(*it, cycle[side]) && is_held(*it, cycle[1 - side]))
+    });
+    Some([one?, other?])
+}
+
+/// Each waits for what the other one locked first.
+fn lock_order(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
+    let locks_row = |lock: usize, wanted: usize| {
+        let [lock, wanted] = [lock, wanted].map(|it| &history[it].statement);
+        lock.kind == Kind::Write
+            && !lock.has("share")
+            && lock.tables == wanted.tables
+            && row(lock) == row(wanted)
+    };
+    // A session's lock needs no transaction.
+    let [own, rival] =
+        [0, 1].map(|side| history.before(cycle[side]).find(|it| locks_row(*it, cycle[1 - side])));
+    let explanation = Explanation::new(
+        Anomaly::LockOrder,
+        "The two take the same locks in opposite orders, so each waits for the other.",
+        format!("Take them in one order everywhere, for example sorted by id. {RETRY}"),
+    );
+    Some(explanation.at(&[own?, cycle[0]]).beside([rival?, cycle[1]]))
+}
+
+/// Both lock a row that does not exist, and then insert it.
+fn gap_lock(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
+    let [own, rival] = held(history, cycle, |lock, wanted| {
+        let wanted = &history[wanted].statement;
+        let lock = &history[lock];
+        is_insert(wanted)
+            && lock.statement.kind == Kind::Write
+            && !is_insert(&lock.statement)
+            && lock.reply.is_empty()
+            && wanted.target.as_ref().is_some_and(|it| lock.statement.tables.contains(it))
+    })?;
+    let explanation = Explanation::new(
+        Anomaly::GapLock,
+        "Both locked a row that does not exist. MySQL gives both a lock on that gap, and each blocks \
+         the other's insert.",
+        format!(
+            "Insert in one statement, with `ON DUPLICATE KEY UPDATE` under a unique key. Or lock a \
+             parent row that exists first. {RETRY}"
+        ),
+    );
+    Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
+}
+
+/// Both hold a shared lock on one row, and then want it exclusively.
+fn lock_upgrade(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
+    let [victim, waiter] = cycle.map(|it| &history[it].statement);
+    let is_one_row =
+        victim.tables.len() == 1 && victim.tables == waiter.tables && row(victim) == row(waiter);
+    let table = victim.tables.first().filter(|_| is_one_row && !is_insert(victim))?;
+    let [own, rival] = held(history, cycle, |lock, _| {
+        let lock = &history[lock].statement;
+        // An insert reads the tables that its foreign keys refer to.
+        let is_key_check =
+            is_insert(lock) && lock.footprint.reads.shares_resource(&victim.footprint.writes);
+        is_key_check || lock.is_locking() && lock.has("share") && lock.tables.contains(table)
+    })?;
+    let (cause, advice) = match is_insert(&history[own].statement) {
+        true => (
+            format!(
+                "Each insert took a shared lock on the row of {table} that it refers to, so neither can lock that row exclusively."
+            ),
+            format!("Update that row, or lock it with `FOR UPDATE`, before the insert. {RETRY}"),
+        ),
+        false => (
+            format!(
+                "Both hold a shared lock on the row of {table}, so neither can lock it exclusively."
+            ),
+            format!("Read the row with `FOR UPDATE` instead of a shared lock. {RETRY}"),
+        ),
+    };
+    let explanation = Explanation::new(Anomaly::LockUpgrade, cause, advice);
+    Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
+}
+
+/// The isolation level has prevented the race, and the operation died of the error that says so.
+pub(super) fn missing_retry(history: &History<'_>) -> Option<Explanation> {
+    let is_failure = |it: &usize| history[*it].reply.conflict() == Some(Conflict::Serialization);
+    let failure = history.all().find(is_failure)?;
+    let is_fatal = history.run.outcome.errors.contains_key(&history[failure].slot);
+    let first = history.before(failure).find(|it| history.share_transaction(*it, failure));
+    let label = history[first.unwrap_or(failure)].statement.label();
+    let has_retried = history.after(failure).any(|it| history[it].statement.label() == label);
+    (is_fatal && !has_retried).then(|| {
+        Explanation::new(
+            Anomaly::MissingRetry,
+            format!(
+                "The database aborted {}'s transaction to prevent a race, and the code did not run it again.",
+                history.actor(failure)
+            ),
+            "Retry the whole transaction, from its first read, when it fails with SQLSTATE 40001.",
+        )
+        .at(&[first.unwrap_or(failure), failure])
+        .beside(first.and_then(|it| history.twin(it)))
+        .beside(history.twin(failure))
+    })
+}

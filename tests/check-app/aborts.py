@@ -1,0 +1,60 @@
+"""Transactions that the database aborts, each with the fix that Locklab advises.
+
+Usage: aborts.py setup | VARIANT [fixed]
+"""
+
+import os
+import sys
+
+import psycopg
+import pymysql
+
+IS_FIXED = sys.argv[2:] == ["fixed"]
+
+if os.environ["DB_CONNECTION"] == "mysql":
+    db = pymysql.connect(
+        host=os.environ["DB_HOST"],
+        port=int(os.environ["DB_PORT"]),
+        user=os.environ["DB_USER"],
+        password=os.environ["DB_PASSWORD"],
+        database=os.environ["DB_NAME"],
+    )
+else:
+    db = psycopg.connect(os.environ["DATABASE_URL"])
+cursor = db.cursor()
+
+
+def setup():
+    cursor.execute("CREATE TABLE posts (id int PRIMARY KEY, likes int)")
+    cursor.execute("CREATE TABLE likes (post int, FOREIGN KEY (post) REFERENCES posts (id))")
+    cursor.execute("INSERT INTO posts VALUES (1, 0)")
+
+
+def gap_lock():
+    if IS_FIXED:
+        cursor.execute("INSERT INTO posts VALUES (2, 0) ON DUPLICATE KEY UPDATE id = id")
+    elif not cursor.execute("SELECT id FROM posts WHERE id = 2 FOR UPDATE"):
+        cursor.execute("INSERT INTO posts VALUES (2, 0)")
+
+
+def lock_upgrade():
+    statements = ["INSERT INTO likes VALUES (1)", "UPDATE posts SET likes = likes + 1 WHERE id = 1"]
+    for statement in reversed(statements) if IS_FIXED else statements:
+        cursor.execute(statement)
+
+
+def missing_retry():
+    db.isolation_level = psycopg.IsolationLevel.REPEATABLE_READ
+    while True:
+        try:
+            [likes] = cursor.execute("SELECT likes FROM posts WHERE id = 1").fetchone()
+            cursor.execute("UPDATE posts SET likes = %s WHERE id = 1", [likes + 1])
+            return
+        except psycopg.errors.SerializationFailure:
+            if not IS_FIXED:
+                raise
+            db.rollback()
+
+
+globals()[sys.argv[1]]()
+db.commit()
