@@ -168,7 +168,10 @@ pub(super) fn title(
                 .errors
                 .last_key_value()
                 .map_or((None, String::new()), |(role, it)| (Some(*role), it.to_string()));
-            ("Error", format!("{} ended with {error}, which no serial run does", name(role)))
+            let steps = role.into_iter().flat_map(|role| run.steps_of(role));
+            let conflict = steps.filter_map(|it| it.reply.conflict()).next_back();
+            let cause = conflict.map(|it| format!(" after {it}")).unwrap_or_default();
+            ("Error", format!("{} ended with {error}{cause}, which no serial run does", name(role)))
         }
         Verdict::Retry | Verdict::Repeat => {
             let occasion = match run.fault.map(|it| it.kind) {
