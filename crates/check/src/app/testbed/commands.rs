@@ -78,7 +78,8 @@ impl Commands<'_> {
             Some(status) if status.success() && has_logged_in => return Ok(()),
             Some(status) if status.success() => "the setup command never connected to the test \
                 database, so Locklab ran nothing else. If it connected to another database, it may \
-                have changed that one. Make it use DATABASE_URL, or DB_HOST and DB_PORT"
+                have changed that one. Make it use DATABASE_URL, or DB_HOST and DB_PORT. To start \
+                from an empty database, let it only connect"
                 .to_owned(),
             Some(status) => format!("the setup command failed ({status})"),
             None => format!(
