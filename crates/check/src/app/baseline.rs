@@ -31,6 +31,8 @@ pub(crate) struct Baseline<'a> {
     pub is_symmetric: bool,
     /// Whether one schedule can pass in one run and fail in the next.
     pub order_varies: bool,
+    /// Whether the operations store no time, so that their pace cannot change an outcome.
+    pub is_clock_free: bool,
     /// The orders that were repeated at other paces, to see what a clock or chance can do.
     pub varied: BTreeSet<Plan>,
     /// Whether the orders of whole requests are among the references.
@@ -68,6 +70,8 @@ impl<'a> Baseline<'a> {
         let order_varies =
             repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
         let repeat = serial.pop();
+        let is_clock_free = !judge.references.iter().any(|it| it.pattern.has_time())
+            && repeat.as_ref().is_some_and(|it| repeatability::sends_no_time(&serial[A], it));
         let is_symmetric = cast.has_one_operation()
             && repeat.is_some_and(|it| repeatability::is_symmetric(&serial[A], &it, &serial[B]));
         if let Some(operation) =
@@ -82,6 +86,7 @@ impl<'a> Baseline<'a> {
             judge,
             is_symmetric,
             order_varies,
+            is_clock_free,
             varied: BTreeSet::new(),
             has_request_orders: false,
         })

@@ -22,6 +22,8 @@ use crate::{
 const CHANCE_SAMPLES: usize = 24;
 /// With more kinds of outcome for one order, the next kind proves nothing.
 const OUTCOMES_MAX: usize = 8;
+/// How many replays in a row must show a harm, in place of the serial runs at other paces.
+const DETERMINISTIC_REPLAYS: usize = 2;
 const REQUEST_ORDERS_MAX: usize = 12;
 
 pub(crate) enum Confirmation {
@@ -54,6 +56,13 @@ pub(crate) async fn confirm(
     runner.testbed.context.progress("Confirming what was found");
     if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::Invariant) {
         let is_suspect = |baseline: &Baseline<'_>| !news(baseline).is_empty();
+        enclose(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
+        let harms = news(baseline);
+        if let Some(worst) = harms.first()
+            && is_deterministic(runner, baseline, run, conditions, worst).await?
+        {
+            return Ok(Confirmation::Confirmed(harms));
+        }
         repeat_serial_runs(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
     }
     if news(baseline).first().is_some_and(|it| it.verdict == Verdict::Leftover) {
@@ -70,6 +79,47 @@ pub(crate) async fn confirm(
     Ok(if was_pending { Confirmation::Cleared } else { Confirmation::Unrepeated(worst.clone()) })
 }
 
+/// Repeats the orders that could match, so that the serial runs enclose the suspect in time, and a
+/// clock that has moved on shows.
+async fn enclose(
+    runner: &mut Runner<'_>,
+    baseline: &mut Baseline<'_>,
+    run: &Run,
+    nearest: &Plan,
+    is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
+) -> Measured<()> {
+    let others = baseline.judge.peer_plans(&run.outcome).into_iter().filter(|it| it != nearest);
+    for plan in [nearest.clone()].into_iter().chain(others) {
+        if is_suspect(baseline) {
+            baseline.sample(runner, &plan, &Conditions::default()).await?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether neither a clock nor chance can explain a race, so that no further serial run is needed.
+async fn is_deterministic(
+    runner: &mut Runner<'_>,
+    baseline: &Baseline<'_>,
+    run: &Run,
+    conditions: &Conditions,
+    harm: &Harm,
+) -> Measured<bool> {
+    let is_steady = baseline.is_clock_free
+        && !baseline.judge.depends_on_chance()
+        && !baseline.order_varies
+        && !baseline.cast.has_workers();
+    if !is_steady || !matches!(harm.verdict, Verdict::Race | Verdict::Error) {
+        return Ok(false);
+    }
+    for _ in 0..DETERMINISTIC_REPLAYS {
+        if !shows_again(runner, baseline, run, conditions, harm).await? {
+            return Ok(false);
+        }
+    }
+    Ok(true)
+}
+
 /// Looks for a clock or a random choice that gives the same outcome without concurrency.
 async fn repeat_serial_runs(
     runner: &mut Runner<'_>,
@@ -78,10 +128,7 @@ async fn repeat_serial_runs(
     nearest: &Plan,
     is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
 ) -> Measured<()> {
-    // With these runs, the serial ones enclose the suspect in time, so a clock that moved on shows.
-    let others = baseline.judge.peer_plans(&run.outcome).into_iter().filter(|it| it != nearest);
-    let plans = [nearest.clone()].into_iter().chain(others);
-    let mut repeats: Vec<(Plan, Pace)> = plans.map(|it| (it, Pace::Usual)).collect();
+    let mut repeats: Vec<(Plan, Pace)> = Vec::new();
     let first = nearest.order.first().copied().unwrap_or(A);
     let [own, mirrored] = [first, other(first)].map(|it| baseline.cast.starting_with(it));
     let is_retry = baseline.cast.is_retry && run.plan.pauses.is_empty();
@@ -156,7 +203,7 @@ fn request_starts(run: &Run, role: Role) -> Vec<Pause> {
     steps.windows(2).filter(|it| it[0].1.request != it[1].1.request).map(|it| it[1].0.id).collect()
 }
 
-/// Whether the schedule shows the harm again.
+/// Whether the schedule shows the harm again, in a few attempts.
 async fn replay(
     runner: &mut Runner<'_>,
     baseline: &Baseline<'_>,
@@ -170,18 +217,23 @@ async fn replay(
         (false, true) => (16, 1),
         (false, false) => (2, 1),
     };
-    let conditions = Conditions { is_watched: baseline.cast.has_workers(), ..conditions.clone() };
     for _ in 0..attempts {
-        let replay = runner.run_under(&baseline.cast, &run.plan, &conditions).await?;
-        let is_same = |it: &Harm| {
-            let subjects = harm.subjects();
-            it.verdict == harm.verdict
-                && (subjects.is_empty() || !it.subjects().is_disjoint(&subjects))
-        };
-        needed -= usize::from(replay.is_complete() && baseline.harms(&replay).iter().any(is_same));
+        needed -= usize::from(shows_again(runner, baseline, run, conditions, harm).await?);
         if needed == 0 {
             return Ok(true);
         }
     }
     Ok(false)
+}
+
+async fn shows_again(
+    runner: &mut Runner<'_>,
+    baseline: &Baseline<'_>,
+    run: &Run,
+    conditions: &Conditions,
+    harm: &Harm,
+) -> Measured<bool> {
+    let conditions = Conditions { is_watched: baseline.cast.has_workers(), ..conditions.clone() };
+    let replay = runner.run_under(&baseline.cast, &run.plan, &conditions).await?;
+    Ok(replay.is_complete() && baseline.harms(&replay).iter().any(|it| harm.recurs_in(it)))
 }

@@ -66,6 +66,13 @@ impl Harm {
         named.flat_map(Difference::subjects).collect()
     }
 
+    /// Whether the harm of another run has the same verdict, and shares a subject with this one.
+    pub(crate) fn recurs_in(&self, other: &Self) -> bool {
+        let subjects = self.subjects();
+        other.verdict == self.verdict
+            && (subjects.is_empty() || !other.subjects().is_disjoint(&subjects))
+    }
+
     /// Whether these earlier harms include all of this one.
     pub(crate) fn is_covered_by<'a>(&self, earlier: impl Iterator<Item = &'a Self>) -> bool {
         let same: Vec<&Self> = earlier.filter(|it| it.verdict == self.verdict).collect();

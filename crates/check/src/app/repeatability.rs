@@ -15,6 +15,9 @@ use crate::{
     engine::scheduler::Role,
 };
 
+/// Between two runs this many seconds apart, a clock in whole seconds has moved on.
+const CLOCK_GAP_MIN: f64 = 1.1;
+
 /// Whether the same operations succeed, and change the same number of rows in the same columns.
 pub(crate) fn are_alike(one: &Run, other: &Run) -> bool {
     let effects = [one, other].map(|it| it.outcome.effects().cloned().collect::<Vec<Record>>());
@@ -92,6 +95,18 @@ pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool 
             && own.len() == swapped.len()
             && (0..own.len()).all(|index| is_same([own[index], again[index], swapped[index]]))
     })
+}
+
+/// Whether two runs of one order show that no statement carries a clock reading: they are seconds
+/// apart, and send the same text. A Redis key may expire, so it always counts as a clock.
+pub(crate) fn sends_no_time(first: &Run, repeat: &Run) -> bool {
+    let is_same = |(one, other): (&Step, &Step)| {
+        one.statement.kind < Kind::Redis && one.statement.full_text == other.statement.full_text
+    };
+    let [start, end] = [first, repeat].map(|it| it.outcome.clock);
+    end.start - (start.start + start.length) >= CLOCK_GAP_MIN
+        && first.steps.len() == repeat.steps.len()
+        && first.steps.iter().zip(&repeat.steps).all(is_same)
 }
 
 /// Whether an operation sends the same writes in different orders, as a loop over a set does.

@@ -108,6 +108,10 @@ impl Pattern {
         self.variables.has_random_key()
     }
 
+    pub(crate) fn has_time(&self) -> bool {
+        self.items.iter().any(|it| it.shape.has_time())
+    }
+
     fn cells(&self) -> impl Iterator<Item = (&Record, &String, &Shape)> {
         let tables = self.items.iter().filter(|it| it.sample.source == Source::Table);
         tables.flat_map(|it| it.columns().map(|(name, shape)| (&it.sample, name, shape)))

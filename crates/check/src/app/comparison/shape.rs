@@ -281,6 +281,22 @@ impl Shape {
         }
     }
 
+    pub(super) fn has_time(&self) -> bool {
+        fn is_time(token: &Token) -> bool {
+            match token {
+                Token::Time { .. } => true,
+                Token::Numbers(parts) => parts.iter().any(is_time),
+                Token::Literal(_) | Token::Generated { .. } => false,
+            }
+        }
+        match self {
+            Self::Object(members) => members.values().any(Self::has_time),
+            Self::Array(items) => items.iter().any(Self::has_time),
+            Self::Words(tokens) => tokens.iter().any(is_time),
+            Self::Literal(_) | Self::Opaque(_) | Self::Any => false,
+        }
+    }
+
     /// Whether a wrong value in any part of it would be noticed.
     pub(super) fn is_compared(&self, variables: &Variables) -> bool {
         fn all_compared(tokens: &[Token], variables: &Variables) -> bool {

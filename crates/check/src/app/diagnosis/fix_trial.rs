@@ -58,7 +58,9 @@ pub(crate) async fn try_fixes(
     deadline: Option<Instant>,
 ) -> Measured<FixResult> {
     // Under a fix, nothing may be learned, so every order shows now which of its values vary.
-    let plans: BTreeSet<_> = baseline.judge.references.iter().map(|it| it.plan.clone()).collect();
+    let references = baseline.judge.references.iter();
+    let unlearned = references.filter(|it| !baseline.is_clock_free || it.samples.len() < 2);
+    let plans: BTreeSet<_> = unlearned.map(|it| it.plan.clone()).collect();
     for plan in plans {
         baseline.sample(runner, &plan, &Conditions::default()).await?;
     }
@@ -145,9 +147,7 @@ async fn search(
         for found in baseline.judge.judge(&run.outcome) {
             let is_rejection = matches!(found.verdict, Verdict::Error | Verdict::Deadlock)
                 && !conflicts.is_empty();
-            let is_same = found.verdict == harm.verdict
-                && (harm.subjects().is_empty() || !found.subjects().is_disjoint(&harm.subjects()));
-            if is_same {
+            if harm.recurs_in(&found) {
                 return Ok(Trial::StillFails);
             }
             if !is_rejection && project.severity(found.verdict) == Severity::Failure {
