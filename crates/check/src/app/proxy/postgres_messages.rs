@@ -7,6 +7,8 @@ use crate::app::traffic::reply::{Conflict, Reply, literal};
 
 /// The tag and the length.
 const HEADER: usize = 5;
+/// The OIDs of `int8`, `int2` and `int4`.
+const INTEGER_TYPES: [i32; 3] = [20, 21, 23];
 
 /// The length of a tagged message.
 pub(crate) fn message_length(buffer: &[u8]) -> Option<usize> {
@@ -82,27 +84,44 @@ impl<'a> Fields<'a> {
         Some(String::from_utf8_lossy(&self.bytes(length + 1)?[..length]).into_owned())
     }
 
-    /// The names in a `RowDescription`.
-    fn columns(&mut self) -> Option<Vec<String>> {
-        let column = |fields: &mut Self| fields.string().filter(|_| fields.bytes(18).is_some());
+    /// The names in a `RowDescription`, and whether each column is an integer in binary format.
+    fn columns(&mut self) -> Option<(Vec<String>, Vec<bool>)> {
+        let column = |fields: &mut Self| {
+            let name = fields.string()?;
+            fields.bytes(6)?;
+            let data_type = fields.int32()?;
+            fields.bytes(6)?;
+            Some((name, is_binary_integer(data_type, fields.int16()?)))
+        };
         (0..self.int16()?).map(|_| column(self)).collect()
     }
 
-    /// A counted list of values, as literals.
-    fn values(&mut self) -> Option<Vec<String>> {
-        let value = |fields: &mut Self| match usize::try_from(fields.int32()?) {
-            Ok(length) => fields.bytes(length).map(display),
+    /// A counted list of items.
+    fn list<T>(&mut self, item: fn(&mut Self) -> Option<T>) -> Option<Vec<T>> {
+        (0..self.int16()?).map(|_| item(self)).collect()
+    }
+
+    /// A counted list of values, as literals. `integers` marks those known to be binary integers.
+    fn values(&mut self, integers: &[bool]) -> Option<Vec<String>> {
+        let value = |fields: &mut Self, is_integer| match usize::try_from(fields.int32()?) {
+            Ok(length) => fields.bytes(length).map(|it| display(it, is_integer)),
             Err(_) => Some("NULL".to_owned()),
         };
-        (0..self.int16()?).map(|_| value(self)).collect()
+        (0..self.int16()?)
+            .map(|it| value(self, integers.get(usize::from(it)) == Some(&true)))
+            .collect()
     }
 }
 
-/// Types are not tracked, so a binary value of an integer's size is displayed as one.
-fn display(bytes: &[u8]) -> String {
-    let is_binary = bytes.first().is_some_and(|byte| matches!(byte, 0..9 | 0xff));
+fn is_binary_integer(data_type: i32, format: u16) -> bool {
+    INTEGER_TYPES.contains(&data_type) && format == 1
+}
+
+/// A client need not name its types, so any value that looks like a small integer is shown as one.
+fn display(bytes: &[u8], is_integer: bool) -> String {
+    let is_binary = is_integer || bytes.first().is_some_and(|byte| matches!(byte, 0..9 | 0xff));
     if is_binary && [1, 2, 4, 8].contains(&bytes.len()) {
-        let sign = if bytes[0] == 0xff { -1 } else { 0 };
+        let sign = if bytes[0] >= 0x80 { -1 } else { 0 };
         return bytes.iter().fold(sign, |sum: i64, byte| (sum << 8) | i64::from(*byte)).to_string();
     }
     literal(bytes)
@@ -111,7 +130,8 @@ fn display(bytes: &[u8]) -> String {
 /// Follows a client's prepared statements and portals.
 #[derive(Default)]
 pub(crate) struct Requests {
-    prepared: HashMap<String, String>,
+    /// The text of each, and the types of its parameters.
+    prepared: HashMap<String, (String, Vec<i32>)>,
     portals: HashMap<String, (String, Vec<String>)>,
 }
 
@@ -129,17 +149,24 @@ impl Requests {
                 return Some(portal.unwrap_or_else(|| (unknown(), Vec::new())));
             }
             b'P' if self.prepared.len() < PREPARED_MAX => {
-                self.prepared.insert(fields.string()?, fields.string()?);
+                let [name, text] = [fields.string()?, fields.string()?];
+                self.prepared.insert(name, (text, fields.list(Fields::int32).unwrap_or_default()));
             }
             b'B' => {
                 let portal = fields.string()?;
-                let text = self.prepared.get(&fields.string()?).cloned().unwrap_or_else(unknown);
-                let formats = usize::from(fields.int16()?);
-                fields.bytes(2 * formats)?;
+                let prepared = self.prepared.get(&fields.string()?).cloned();
+                let (text, types) = prepared.unwrap_or_else(|| (unknown(), Vec::new()));
+                // One format applies to all values, and none means text.
+                let formats = fields.list(Fields::int16)?.into_iter().cycle();
+                let integers: Vec<bool> = types
+                    .into_iter()
+                    .zip(formats)
+                    .map(|(it, format)| is_binary_integer(it, format))
+                    .collect();
                 if self.portals.len() == PREPARED_MAX {
                     self.portals.clear();
                 }
-                self.portals.insert(portal, (text, fields.values().unwrap_or_default()));
+                self.portals.insert(portal, (text, fields.values(&integers).unwrap_or_default()));
             }
             b'C' if fields.bytes(1)? == b"S" => drop(self.prepared.remove(&fields.string()?)),
             _ => {}
@@ -155,6 +182,7 @@ pub(crate) struct Responses {
     /// How many `Execute` messages have been answered.
     pub completed: usize,
     columns: Vec<String>,
+    integers: Vec<bool>,
     first_row: Option<Vec<String>>,
     rows: usize,
 }
@@ -163,10 +191,10 @@ impl Responses {
     pub(crate) fn read(&mut self, message: &[u8]) {
         let mut fields = Fields::of(message);
         match message.first() {
-            Some(b'T') => self.columns = fields.columns().unwrap_or_default(),
+            Some(b'T') => (self.columns, self.integers) = fields.columns().unwrap_or_default(),
             Some(b'D') => {
                 self.rows += 1;
-                self.first_row = self.first_row.take().or_else(|| fields.values());
+                self.first_row = self.first_row.take().or_else(|| fields.values(&self.integers));
             }
             Some(b'C' | b'I' | b's') => {
                 let tag = fields.string().unwrap_or_default();
@@ -185,6 +213,7 @@ impl Responses {
                     _ => {}
                 }
                 self.completed += 1;
+                self.integers.clear();
                 self.first_row = None;
                 self.rows = 0;
             }
@@ -224,6 +253,16 @@ mod tests {
         let read: Vec<_> = conversation().iter().filter_map(|it| requests.read(it)).collect();
         let values = ["256", "NULL", "'hi'"].map(str::to_owned).to_vec();
         assert_eq!(read, [("SELECT $1".to_owned(), values)]);
+    }
+
+    #[test]
+    fn a_binary_integer_that_looks_like_text_is_a_number() {
+        let parse = message(b'P', b"\0SELECT $1, $2\0\0\x02\0\0\0\x15\0\0\0\x19");
+        let bind = message(b'B', b"\0\0\0\x01\0\x01\0\x02\0\0\0\x02hi\0\0\0\x02hi\0\0");
+        let mut requests = Requests::default();
+        let messages = [parse, bind, message(b'E', b"\0\0\0\0\0")];
+        let (_, values) = messages.iter().find_map(|it| requests.read(it)).unwrap();
+        assert_eq!(values, ["26729", "'hi'"]);
     }
 
     #[test]
