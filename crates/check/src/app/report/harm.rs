@@ -11,6 +11,7 @@ use crate::{
             record::Source,
         },
         database::table,
+        outcome::UnhandledError,
         replay::{A, B, FaultKind, letter},
         report::content::{DifferenceContent, Excerpt},
         results::Finding,
@@ -169,7 +170,13 @@ pub(super) fn title(
                 .last_key_value()
                 .map_or((None, String::new()), |(role, it)| (Some(*role), it.to_string()));
             let steps = role.into_iter().flat_map(|role| run.steps_of(role));
-            let conflict = steps.filter_map(|it| it.reply.conflict()).next_back();
+            // The class of an exception already says what happened.
+            let is_named = matches!(
+                run.outcome.errors.values().next_back(),
+                Some(UnhandledError::Exception(_))
+            );
+            let conflict =
+                steps.filter_map(|it| it.reply.conflict()).next_back().filter(|_| !is_named);
             let cause = conflict.map(|it| format!(" after {it}")).unwrap_or_default();
             ("Error", format!("{} ended with {error}{cause}, which no serial run does", name(role)))
         }

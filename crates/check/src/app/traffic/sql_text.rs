@@ -246,7 +246,8 @@ pub(crate) fn elide(text: &str, max: usize) -> String {
     let is_short = |part: &str| part.len() <= kept / 5;
     let head = head.rsplit_once(' ').filter(|(_, part)| is_short(part)).map_or(&*head, |it| it.0);
     let tail = tail.split_once(' ').filter(|(part, _)| is_short(part)).map_or(&*tail, |it| it.1);
-    format!("{} … {}", head.trim_end(), tail.trim_start())
+    // The text may already have an ellipsis there.
+    format!("{} … {}", head.trim_end_matches([' ', '…']), tail.trim_start_matches([' ', '…']))
 }
 
 fn after<'a, 'b>(tokens: &'a [Token<'b>], keyword: &str) -> &'a [Token<'b>] {
