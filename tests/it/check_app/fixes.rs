@@ -49,7 +49,7 @@ async fn exhaustive_serializable() {
 /// The program fails with this anomaly, and passes once the advice is followed.
 async fn assert_advice(db: &str, variant: &str, anomaly: &str) {
     let check = async |suffix: &str| {
-        let program = format!("--setup 'python aborts.py setup' -- python aborts.py {variant}");
+        let program = format!("--setup 'python advice.py setup' -- python advice.py {variant}");
         report(check_app(&format!("--json --db {db} {program} {suffix}"))).await
     };
     let (code, broken) = check("").await;
@@ -74,4 +74,10 @@ async fn exhaustive_lock_upgrade() {
 #[ignore = "slow"]
 async fn exhaustive_missing_retry() {
     assert_advice("postgres", "missing_retry", "missing-retry").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_replaced_set() {
+    assert_advice("postgres", "replace_set", "write-skew").await;
 }

@@ -45,8 +45,12 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored
     harmed.extend(failed.filter_map(|it| history[it].statement.target.clone()));
     let stale_read = || {
         let stale = stale_read::find(&history, &harmed, serial, &is_ignored)?;
-        locks::explain(&history, stale).or_else(|| stale_read::explain(&history, stale))
+        locks::explain(&history, stale).or_else(|| {
+            Some(locks::note_different_keys(&history, stale, stale_read::explain(&history, stale)?))
+        })
     };
+    let has_extra_rows =
+        harm.differences.iter().any(|it| matches!(it.kind, DifferenceKind::Extra { .. }));
     let explanation = match harm.verdict {
         Verdict::Retry | Verdict::Repeat => retry(&history, harm),
         _ if run.plan.pauses.is_empty() => None,
@@ -64,7 +68,8 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored
             .or_else(|| locks::ignored_empty_lock(&history, serial))
             .or_else(|| ignored_row_count(&history, serial, &is_ignored))
             .or_else(|| read_back(&history, harm, serial))
-            .or_else(stale_read),
+            .or_else(stale_read)
+            .or_else(|| locks::merged_replacements(&history).filter(|_| has_extra_rows)),
     };
     let (culprits, mut steps) = match &explanation {
         Some(it) => (it.culprits.clone(), it.culprits.iter().chain(&it.context).copied().collect()),

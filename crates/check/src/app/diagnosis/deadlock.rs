@@ -29,8 +29,10 @@ pub(super) fn explain(history: &History<'_>) -> Option<Explanation> {
         .filter(|it| history.time(*it).abs_diff(history.time(victim)) == 1);
     waits.chain(next).map(|waiter| [victim, waiter]).find_map(|cycle| {
         gap_lock(history, cycle)
-            .or_else(|| lock_order(history, cycle))
+            .or_else(|| lock_order(history, cycle, |held, wanted| held == wanted))
             .or_else(|| lock_upgrade(history, cycle))
+            // A guard such as `AND stock >= 4` has another value in each.
+            .or_else(|| lock_order(history, cycle, |held, wanted| held.first() == wanted.first()))
     })
 }
 
@@ -59,13 +61,17 @@ fn held(
 }
 
 /// Each waits for what the other one locked first.
-fn lock_order(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
+fn lock_order(
+    history: &History<'_>,
+    cycle: Cycle,
+    is_same_row: fn(&[String], &[String]) -> bool,
+) -> Option<Explanation> {
     let locks_row = |lock: usize, wanted: usize| {
         let [lock, wanted] = [lock, wanted].map(|it| &history[it].statement);
         lock.kind == Kind::Write
             && !lock.has("share")
             && lock.tables == wanted.tables
-            && row(lock) == row(wanted)
+            && is_same_row(row(lock), row(wanted))
     };
     // A session's lock needs no transaction.
     let [own, rival] =

@@ -210,3 +210,49 @@ fn held_before(
         .beside(history.twin(lock)),
     )
 }
+
+/// Adds to the explanation of a race that each actor held a lock, but not the same one.
+pub(super) fn note_different_keys(
+    history: &History<'_>,
+    StaleRead { read, missed, .. }: StaleRead,
+    mut explanation: Explanation,
+) -> Explanation {
+    let is_named_lock =
+        |it: &usize| is_lock(&history[*it]) && history[*it].statement.tables.is_empty();
+    let [own, rival] = [read, missed].map(|it| history.before(it).rfind(is_named_lock));
+    let is_shared =
+        |lock: usize| history.of_others(lock).any(|it| is_same_lock(&history[lock], &history[it]));
+    let Some((own, rival)) =
+        own.zip(rival).filter(|(own, rival)| !is_shared(*own) && !is_shared(*rival))
+    else {
+        return explanation;
+    };
+    explanation.cause += " Each took a lock, but with another key.";
+    explanation.beside([own, rival])
+}
+
+/// Both delete the rows of a set and insert their own, and the second `DELETE` misses the new rows.
+pub(super) fn merged_replacements(history: &History<'_>) -> Option<Explanation> {
+    let refill = |delete: usize| {
+        history.after(delete).find(|it| {
+            let statement = &history[*it].statement;
+            statement.normalized.starts_with("insert ")
+                && statement.target == history[delete].statement.target
+                && history.is_lasting(*it)
+        })
+    };
+    history.all().rev().find_map(|delete| {
+        let statement = &history[delete].statement;
+        let is_void = statement.normalized.starts_with("delete ") && history[delete].reply.is_empty();
+        let twin = history.twin(delete).filter(|it| {
+            is_void && history[*it].statement.clauses.filter_values == statement.clauses.filter_values
+        })?;
+        let inserts = [refill(delete)?, refill(twin)?];
+        let explanation = Explanation::new(
+            Anomaly::WriteSkew,
+            format!("{}'s `DELETE` did not see the rows that {} inserted, so both sets remain.", history.actor(delete), history.actor(twin)),
+            "Lock the parent row with `FOR UPDATE` before the `DELETE`, in one transaction with the inserts.",
+        );
+        Some(explanation.at(&[delete, inserts[0]]).beside([twin, inserts[1]]))
+    })
+}

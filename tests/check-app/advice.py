@@ -1,6 +1,6 @@
-"""Transactions that the database aborts, each with the fix that Locklab advises.
+"""Transactions that go wrong in the database, each with the fix that Locklab advises.
 
-Usage: aborts.py setup | VARIANT [fixed]
+Usage: advice.py setup | VARIANT [fixed]
 """
 
 import os
@@ -41,6 +41,13 @@ def lock_upgrade():
     statements = ["INSERT INTO likes VALUES (1)", "UPDATE posts SET likes = likes + 1 WHERE id = 1"]
     for statement in reversed(statements) if IS_FIXED else statements:
         cursor.execute(statement)
+
+
+def replace_set():
+    if IS_FIXED:
+        cursor.execute("SELECT id FROM posts WHERE id = 1 FOR UPDATE")
+    cursor.execute("DELETE FROM likes WHERE post = 1")
+    cursor.execute("INSERT INTO likes VALUES (1)")
 
 
 def missing_retry():
