@@ -3,8 +3,8 @@ description: Finds race conditions in the application that locklab.toml describe
 
 inputs:
   package:
-    description: What pipx installs, such as locklab==0.2.0, or the path of a wheel
-    default: locklab
+    description: The path or URL of the wheel that `make packages` builds
+    required: true
   arguments:
     description: Flags of `locklab check-app`, separated by spaces
     default: ""

@@ -5,6 +5,6 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: pip install -r requirements.txt
-      - uses: ./packaging/action # OWNER/locklab/packaging/action@v0.2.0
+      - uses: ./packaging/action
         with:
-          arguments: --time 5m --junit races.xml
+          package: packaging/locklab-0.2.0-py3-none-manylinux_2_34_x86_64.whl
