@@ -1,5 +1,7 @@
 //! A connection to either database that returns every value as text.
 
+use std::net::IpAddr;
+
 use futures_util::{StreamExt, TryStreamExt, future};
 use sqlx::{
     AssertSqlSafe, ConnectOptions, Executor, MySqlConnection, PgConnection, Row as _,
@@ -21,6 +23,7 @@ use crate::{
 pub(super) const ROWS_MAX: usize = 200_000;
 /// A longer result is an error.
 const BYTES_MAX: usize = 128 << 20;
+const LOGIN_TIMEOUT: Duration = Duration::from_secs(30);
 const QUERY_TIMEOUT: Duration = Duration::from_secs(120);
 
 pub(super) enum Connection {
@@ -30,9 +33,19 @@ pub(super) enum Connection {
 
 impl Connection {
     pub(super) async fn open(url: &str, dialect: Dialect) -> Measured<Self> {
+        let login = time::timeout(LOGIN_TIMEOUT, Self::log_in(url, dialect)).await;
+        login.unwrap_or_else(|_| {
+            inconclusive(format!("the database did not answer in {}", seconds(LOGIN_TIMEOUT)))
+        })
+    }
+
+    async fn log_in(url: &str, dialect: Dialect) -> Measured<Self> {
         Ok(match dialect {
             Dialect::Postgres => {
                 let options = url.parse::<PgConnectOptions>()?.ssl_mode(PgSslMode::Disable);
+                // Otherwise the user's PGHOSTADDR would replace the host.
+                let address: IpAddr = options.get_host().parse()?;
+                let options = options.hostaddr(address);
                 Self::Postgres(Box::new(options.disable_statement_logging().connect().await?))
             }
             Dialect::Mysql => {
