@@ -94,7 +94,7 @@ impl<'a> Check<'a> {
                 {
                     self.unchecked.push((cast, reason));
                     for runner in &mut self.runners {
-                        runner.testbed.stop_all().await?;
+                        runner.testbed.recover().await?;
                     }
                 }
                 searched => searched?,

@@ -319,6 +319,20 @@ impl<'a> Testbed<'a> {
         self.stop(&Vec::from_iter(0..SLOTS)).await
     }
 
+    /// Clears what a run that failed halfway has left, so that another pair can be checked.
+    pub(crate) async fn recover(&mut self) -> Measured<()> {
+        self.gate().send_modify(|it| drop(it.end_run()));
+        self.stop_all().await?;
+        self.gate().send_modify(|it| {
+            it.violation = None;
+            it.clients.iter_mut().for_each(|client| client.is_preparing = false);
+        });
+        for store in &mut self.stores {
+            store.execute("ROLLBACK").await?;
+        }
+        Ok(())
+    }
+
     /// Brings back the seed. With `restarts`, the processes also lose what they have cached.
     pub(crate) async fn reset(
         &mut self,
