@@ -41,6 +41,11 @@ async fn postgres_is_left_as_it_was_and_missing_privileges_are_named() {
     let server = postgres::start_with_superuser(&[]).await.unwrap();
     assert_untouched(&server, "SELECT datname FROM pg_database").await;
 
+    let mut command = check_app("--setup 'echo $DATABASE_URL' -- true");
+    command.env("LOCKLAB_DB_SERVER", server.url()).env("PGHOSTADDR", "127.0.0.2");
+    let (_, output) = run(command).await;
+    assert!(output.contains(":***@") && !output.contains(server.password()), "{output}");
+
     sql(&server, "CREATE ROLE guest LOGIN PASSWORD 'p@ss'").await;
     let url = format!("postgres://guest:p%40ss@{}/locklab", server.address());
     let (code, output) = run(check_app(&format!("--db-server {url} {SHOP}"))).await;

@@ -316,6 +316,7 @@ impl<'a> Runner<'a> {
         let output = ending
             .map(|it| format!("{}\n{}", it.stdout.trim(), it.stderr.trim()))
             .unwrap_or_default();
+        let output = self.testbed.commands.environment.login.mask(&output);
         let lines: Vec<String> =
             output.trim().lines().rev().take(25).map(|it| shorten(it, 300)).collect();
         if !lines.is_empty() {

@@ -6,6 +6,7 @@ use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
 /// The name of both the user and the database on a server that Locklab starts.
 pub(crate) const NAME: &str = "locklab";
+const MASK: &str = "***";
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'_').remove(b'-').remove(b'.');
 
 #[derive(Clone)]
@@ -25,6 +26,14 @@ impl Login {
             database: NAME.to_owned(),
             is_external: false,
         }
+    }
+
+    /// Hides the password of the user's server, which outlives the check.
+    pub(crate) fn mask(&self, text: &str) -> String {
+        if !self.is_external || self.password.is_empty() {
+            return text.to_owned();
+        }
+        text.replace(&encoded(&self.password), MASK).replace(&self.password, MASK)
     }
 
     pub(crate) fn url(&self, scheme: &str, address: SocketAddr, database: &str) -> String {

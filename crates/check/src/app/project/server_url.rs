@@ -42,6 +42,9 @@ impl ServerUrl {
                 relays. Use a disposable server that accepts plain connections"
                 .to_owned());
         }
+        if url.fragment().is_some() || url.path().contains('@') {
+            return Err(invalid("has a stray # or @, which a password must percent-encode"));
+        }
         let host = url.host_str().filter(|it| !it.is_empty() && !url.username().is_empty());
         let host = host.ok_or_else(|| invalid("needs a user and a host"))?;
         let decoded = |text: &str| percent_decode_str(text).decode_utf8_lossy().into_owned();

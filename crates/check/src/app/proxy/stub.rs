@@ -25,6 +25,8 @@ use crate::{
 };
 
 const BODY_MAX: usize = 1 << 20;
+/// Parts of the names of parameters whose values are not displayed.
+const SECRET_WORDS: [&str; 5] = ["secret", "password", "token", "api_key", "apikey"];
 const ID_PREFIX: &str = "stub_";
 const KEY_HEADERS: [&str; 3] = ["idempotency-key", "x-idempotency-key", "paypal-request-id"];
 
@@ -105,9 +107,6 @@ async fn answer(
     let body = body.to_bytes();
     let path = head.uri.path();
     let name = format!("{} {}", head.method, generalized(path));
-    let text = format!("{} {} {}", head.method, head.uri, String::from_utf8_lossy(&body));
-    session.hold(Some(Statement::call(&name, shorten(&format!("stub: {text}"), 160)))).await?;
-
     let header = |name: &str| head.headers.get(name).and_then(|it| it.to_str().ok());
     let is_form = header("content-type").is_some_and(|it| it.contains("x-www-form-urlencoded"));
     let mut content = match serde_json::from_slice(&body) {
@@ -116,6 +115,8 @@ async fn answer(
         _ => Map::from_iter([("body".to_owned(), json!(String::from_utf8_lossy(&body)))]),
     };
     content.extend(form(head.uri.query().unwrap_or_default().as_bytes()));
+    let text = format!("stub: {} {path} {}", head.method, masked(&content));
+    session.hold(Some(Statement::call(&name, shorten(&text, 160)))).await?;
     content.extend((generalized(path) != path).then(|| ("path".to_owned(), json!(path))));
 
     let configured = replies.iter().find(|it| it.matches(&head.method, path));
@@ -143,6 +144,19 @@ async fn answer(
     };
     session.finish(summary, false).await?;
     Ok(response)
+}
+
+/// The parameters of a call for display. Commands inherit the user's real credentials.
+fn masked(parameters: &Map<String, Value>) -> String {
+    let parameter = |(name, value): (&String, &Value)| match value {
+        _ if SECRET_WORDS.iter().any(|it| name.to_lowercase().contains(it)) => {
+            format!("{name}=***")
+        }
+        Value::String(text) => format!("{name}={text}"),
+        Value::Object(members) => format!("{name}={{{}}}", masked(members)),
+        other => format!("{name}={other}"),
+    };
+    parameters.iter().map(parameter).collect::<Vec<_>>().join(" ")
 }
 
 /// Records a call, unless it repeats an idempotency key: that gets the first response again.

@@ -3,6 +3,7 @@
 use crate::app::{
     cast::Cast,
     comparison::record::Source,
+    database::login::Login,
     diagnosis::{
         fix_trial::{FixResult, Trial},
         vocabulary::{Anomaly, Candidate, Explanation},
@@ -20,7 +21,7 @@ use locklab_report::counted;
 const SOURCE_HINT: &str =
     "For source lines, make the application print the stack trace of an unexpected database error.";
 
-pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
+pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> FindingContent {
     let Finding { harm, run, diagnosis, sources, .. } = finding;
     let differences = harm::differences(finding);
     let transcript = Transcript::new(finding);
@@ -43,7 +44,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
         excerpts: if harm.verdict == Verdict::Order {
             Vec::new()
         } else {
-            harm::evidence(run, cast)
+            harm::evidence(run, cast, login)
         },
         actors: transcript.actors(cast),
         conflict: if harm.verdict == Verdict::Order { Vec::new() } else { transcript.conflict() },

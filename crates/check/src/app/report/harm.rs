@@ -10,7 +10,7 @@ use crate::{
             ignore::list,
             record::Source,
         },
-        database::table,
+        database::{login::Login, table},
         outcome::UnhandledError,
         replay::{A, B, FaultKind, letter},
         report::content::{DifferenceContent, Excerpt},
@@ -205,7 +205,7 @@ pub(super) fn title(
 }
 
 /// The rows that violate an invariant, and the output of each operation that failed.
-pub(super) fn evidence(run: &Run, cast: &Cast<'_>) -> Vec<Excerpt> {
+pub(super) fn evidence(run: &Run, cast: &Cast<'_>, login: &Login) -> Vec<Excerpt> {
     let mut excerpts = Vec::new();
     if let Some(violation) = &run.outcome.violation {
         let row = |row: &Vec<Option<String>>| {
@@ -228,7 +228,7 @@ pub(super) fn evidence(run: &Run, cast: &Cast<'_>) -> Vec<Excerpt> {
             .into_iter()
             .flat_map(str::lines)
             .filter(|it| !it.trim().is_empty())
-            .map(|it| shorten(it, 300))
+            .map(|it| shorten(&login.mask(it), 300))
             .collect();
         lines.drain(..lines.len().saturating_sub(OUTPUT_LINES_MAX));
         lines.extend(exchange.map(|it| it.describe()));

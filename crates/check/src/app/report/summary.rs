@@ -22,9 +22,10 @@ use locklab_report::counted;
 
 pub(super) fn content(check: &Check<'_>) -> Content {
     let project = check.context.project;
+    let login = &check.runners[0].testbed.commands.environment.login;
     let findings = check.findings().into_iter();
     let findings: Vec<FindingContent> = findings
-        .map(|((pair, _), it)| advice::finding(it, &check.pairs[pair].baseline.cast))
+        .map(|((pair, _), it)| advice::finding(it, &check.pairs[pair].baseline.cast, login))
         .collect();
     let mut pairs: Vec<PairContent> = check.pairs.iter().map(|it| pair(it, project)).collect();
     for (cast, reason) in &check.unchecked {

@@ -153,7 +153,7 @@ impl Commands<'_> {
                 .map(|it| format!("\n{it}.")),
         );
         for (name, process) in programs {
-            let output = process.output();
+            let output = self.environment.login.mask(&process.output());
             if !output.is_empty() {
                 text += &format!("\nOutput of the {name}:\n  {}", output.replace('\n', "\n  "));
             }
