@@ -1,6 +1,10 @@
 //! A server of the user's, on which Locklab creates its databases and drops them again.
 
-use std::{cell::RefCell, net::SocketAddr};
+use std::{
+    cell::RefCell,
+    io::{self, Write},
+    net::SocketAddr,
+};
 
 use tokio::task::JoinSet;
 
@@ -100,7 +104,6 @@ impl ExternalServer {
         if missing.iter().any(|it| it.starts_with("CREATEDB") || it.starts_with("ALL")) {
             // Without the privilege to create it, there may be none to drop it.
             self.drop_database(&name).await.ok();
-            self.created.borrow_mut().clear();
         }
         Ok(missing)
     }
@@ -134,11 +137,11 @@ impl ExternalServer {
             ),
         };
         let dropped = async { self.open().await?.query(&sql).await };
-        dropped.await.map_err(|Inconclusive(error)| {
-            Inconclusive(format!("cannot drop the database {name}: {error}. Drop it yourself"))
-        })?;
+        let dropped = dropped.await;
         self.created.borrow_mut().retain(|it| it != name);
-        Ok(())
+        dropped.map(drop).map_err(|Inconclusive(error)| {
+            Inconclusive(format!("cannot drop the database {name}: {error}. Drop it yourself"))
+        })
     }
 
     pub(crate) async fn drop_all(&self) -> Measured<()> {
@@ -148,5 +151,15 @@ impl ExternalServer {
             result = result.and(self.drop_database(&name).await);
         }
         result
+    }
+}
+
+/// A second signal, or a slow `DROP DATABASE` after the first, ends the check before its clean-up.
+impl Drop for ExternalServer {
+    fn drop(&mut self) {
+        for name in self.created.take() {
+            writeln!(io::stderr(), "locklab: the database {name} may be left. Drop it yourself")
+                .ok();
+        }
     }
 }
