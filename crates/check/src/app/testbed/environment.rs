@@ -226,7 +226,7 @@ fn user_variables() -> impl Iterator<Item = (Option<&'static str>, String, Strin
 }
 
 /// The start of a file. A folder or a pipe of that name is empty.
-fn read_file(name: &str) -> String {
+pub(crate) fn read_file(name: &str) -> String {
     let mut bytes = Vec::new();
     if Path::new(name).is_file() {
         File::open(name).and_then(|file| file.take(FILE_MAX).read_to_end(&mut bytes)).ok();
@@ -241,9 +241,17 @@ fn parse_dotenv(text: &str) -> Vec<(String, String)> {
         let name = name.trim();
         let is_name =
             !name.is_empty() && name.chars().all(|it| it.is_ascii_alphanumeric() || it == '_');
-        is_name.then(|| (name.to_owned(), value.trim().trim_matches(['"', '\'']).to_owned()))
+        is_name.then(|| (name.to_owned(), dotenv_value(value.trim()).to_owned()))
     };
     text.trim_start_matches('\u{feff}').split(['\n', '\r']).filter_map(variable).collect()
+}
+
+/// A value without its quotes, and without a comment after it.
+fn dotenv_value(text: &str) -> &str {
+    match text.chars().next() {
+        Some(quote @ ('"' | '\'')) => text[1..].split(quote).next().unwrap_or_default(),
+        _ => text.split(" #").next().unwrap_or_default().trim_end(),
+    }
 }
 
 /// Whether a variable tells a program where a database, a cache or a broker is.
@@ -359,5 +367,12 @@ mod tests {
         ] {
             assert_eq!(names_server(name, value), expected, "{name}={value}");
         }
+    }
+
+    #[test]
+    fn a_comment_is_no_part_of_a_value() {
+        let values = parse_dotenv("A=\"x?y=1\" # local\nB=redis://h/1 # cache\nC='a # b'\nD=a#b");
+        let values: Vec<&str> = values.iter().map(|(_, it)| it.as_str()).collect();
+        assert_eq!(values, ["x?y=1", "redis://h/1", "a # b", "a#b"]);
     }
 }
