@@ -192,7 +192,9 @@ impl Explorer {
     /// Like [`Self::observe`], and explores the pauses of this run. It reached all of its own.
     pub(crate) fn branch_from(&mut self, plan: &Plan, steps: &[TracedStep]) {
         self.observe(steps);
-        if plan.pauses.len() < PAUSES_MAX {
+        // Once the budget is spent, second pauses could only be listed, in quadratic space.
+        let is_spent = self.coverage.run.iter().sum::<usize>() > self.budget.schedules;
+        if plan.pauses.is_empty() || plan.pauses.len() < PAUSES_MAX && !is_spent {
             self.traces.push((plan.clone(), steps.to_vec()));
             self.is_stale = true;
         }

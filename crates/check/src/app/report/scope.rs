@@ -255,7 +255,7 @@ fn schedules(check: &Check<'_>) -> String {
     } else if left_out > 0 {
         let flag =
             if check.pairs.iter().any(|it| it.is_out_of_time) { "--time" } else { "--budget" };
-        text += &format!(". {left_out} more with two pauses were left out (raise {flag})");
+        text += &format!(". At least {left_out} more with two pauses were left out (raise {flag})");
     }
     text
 }
