@@ -141,7 +141,16 @@ impl Requests {
         let mut fields = Fields::of(message);
         let unknown = || "EXECUTE".to_owned();
         match message.first()? {
-            b'Q' => return Some((fields.string()?, Vec::new())),
+            b'Q' => {
+                let text = fields.string()?;
+                // PDO frees its statements so.
+                match text.strip_prefix("DEALLOCATE ").map(|it| it.trim_matches(['"', ';'])) {
+                    Some("ALL") => self.prepared.clear(),
+                    Some(name) => drop(self.prepared.remove(name)),
+                    None => {}
+                }
+                return Some((text, Vec::new()));
+            }
             // Only large objects still use function calls.
             b'F' => return Some(("SELECT lo_open()".to_owned(), Vec::new())),
             b'E' => {

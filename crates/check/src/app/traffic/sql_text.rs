@@ -116,7 +116,9 @@ impl<'a> Sql<'a> {
             words.first().is_some_and(|first| PLAIN_COMMANDS.split(' ').any(|it| it == first))
                 && !words.iter().any(|it| it == "atomic")
         };
-        if self.is_truncated || !self.words().iter().all(is_plain) {
+        // MySQL executes these comments, which are no tokens.
+        let has_code_comment = ["/*!", "/*M!"].iter().any(|it| self.source.contains(it));
+        if self.is_truncated || has_code_comment || !self.words().iter().all(is_plain) {
             return None;
         }
         let mut start = 0;
