@@ -57,11 +57,14 @@ pub fn run<'a>(
         if let Some(text) = app::write_example(&args).or_else(|| app::write_project_file(&args)) {
             return check_command::print_example(text);
         }
-        let project = Project::load(&args).map_err(ScenarioError::Usage)?;
+        let ci = CiOutput::start(NAME, matches)?;
+        let project = match Project::load(&args) {
+            Ok(project) => project,
+            Err(error) => return ci.finish(Err(ScenarioError::Usage(error))),
+        };
         if let Some(warning) = app::dotenv_warning() {
             writeln!(io::stderr(), "locklab: warning: {warning}").ok();
         }
-        let ci = CiOutput::start(NAME, matches)?;
         let printer = Printer { output: &output, printed: RefCell::default() };
         let check = async |progress: &Progress| {
             let listener = Listener {
