@@ -30,7 +30,7 @@ pub(super) fn render(content: &Content) -> Markup {
                 @if let Some(reason) = &content.reason { pre.output { (reason) } }
             }
         }
-        @for it in &content.findings { (finding(it)) }
+        @for (index, it) in content.findings.iter().enumerate() { (finding(it, index + 1)) }
         @if let Some(reason) = content.reason.as_ref().filter(|_| content.result == Conclusion::Fail) {
             section.part.panel { h2 { "Not everything was checked" } pre.output { (reason) } }
         }
@@ -42,14 +42,14 @@ pub(super) fn render(content: &Content) -> Markup {
     }
 }
 
-fn finding(finding: &FindingContent) -> Markup {
+fn finding(finding: &FindingContent, number: usize) -> Markup {
     let (class, label) = match finding.severity {
         Severity::Failure => ("pill wrong", "FAIL"),
         Severity::Warning => ("pill not-passed", "WARNING"),
         Severity::Note => ("pill", "NOTE"),
     };
     html! {
-        section.panel.answer-card.finding id=(finding.id) {
+        section.panel.answer-card.finding id={ "finding-" (number) } {
             p.kicker { code { (finding.id) } span class=(class) { (label) } }
             h2 { (finding.title) }
             @if finding.differences.len() > 1 {
