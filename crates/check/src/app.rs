@@ -124,7 +124,11 @@ pub fn run<'a>(
 ) -> LocalBoxFuture<'a, Result<Report, String>> {
     Box::pin(async move {
         let listener = Listener { progress, notice: &|_| {}, preview: &|_| {} };
-        check(&Project::load(args)?, stop, &listener).await.map(Report::from)
+        let project = Project::load(args)?;
+        if project.isolation == Isolation::Required && !isolation::is_active() {
+            return Err("isolation is required: call `isolate` first".to_owned());
+        }
+        check(&project, stop, &listener).await.map(Report::from)
     })
 }
 

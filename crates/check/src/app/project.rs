@@ -7,3 +7,4 @@ pub(crate) mod init;
 pub(crate) mod operation;
 pub(crate) mod server_url;
 pub(crate) mod settings;
+pub(crate) mod text_file;

@@ -26,6 +26,11 @@ pub(crate) struct Command {
     parts: Vec<String>,
 }
 
+/// Whether the command of this upper-case name runs a script or a function.
+pub(crate) fn is_script(name: &str) -> bool {
+    name.starts_with("EVAL") || name.starts_with("FCALL")
+}
+
 impl Command {
     /// `None` for an empty command.
     pub(crate) fn parse(value: &Value) -> Option<Self> {

@@ -1,5 +1,6 @@
 //! Fits a trial's usual fix, which assumes one string key, to the commands that the worker sent.
 
+use crate::engine::redis_command;
 use crate::lock::{
     lock_profile::Profile,
     properties::Violation,
@@ -21,7 +22,7 @@ pub(crate) fn fix(violation: &Violation, profile: &Profile, holders: u8) -> Stri
     let is_string = profile.kinds.iter().all(|kind| kind == "string");
     // A semaphore of several keys is a lock per permit.
     let shares_key = holders > 1 && !(is_string && profile.keys.len() > 1);
-    let is_script = |step: &&Step| step.name.starts_with("EVAL") || step.name == "FCALL";
+    let is_script = |step: &&Step| redis_command::is_script(&step.name);
     let is_ranked =
         acquire.len() == 1 || acquire.iter().any(|step| step.text.to_uppercase().contains("RANK "));
     let fitting = match trial {

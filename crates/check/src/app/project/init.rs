@@ -6,7 +6,7 @@ use std::{
     path::Path,
 };
 
-use crate::app::project::{args::CheckAppArgs, file::NAME};
+use crate::app::project::{args::CheckAppArgs, file::NAME, text_file};
 
 /// The files in which a project names its libraries.
 const MANIFESTS: [&str; 8] = [
@@ -50,7 +50,7 @@ pub fn write_project_file(args: &CheckAppArgs) -> Option<Result<String, String>>
 }
 
 fn write(args: &CheckAppArgs) -> Result<String, String> {
-    let manifests = MANIFESTS.map(|name| fs::read_to_string(name).unwrap_or_default());
+    let manifests = MANIFESTS.map(text_file::read);
     let manifests = manifests.join("\n").to_lowercase();
     let uses = |names: &[&str]| names.iter().any(|name| manifests.contains(name));
     let template = template(&uses).ok_or(

@@ -215,7 +215,7 @@ impl Relay<'_> {
 
     async fn hold_commit(&mut self, reply: Reply, interior: Interior) -> Result<(), Closed> {
         self.session.finish(reply, true).await?;
-        self.session.hold(Some(Statement::implicit_commit(interior))).await.map(drop)
+        self.session.hold(Some(Statement::implicit_commit(interior))).await
     }
 
     /// Sends the statements of one `Query` one by one, in the transaction that the server would

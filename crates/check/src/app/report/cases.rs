@@ -3,6 +3,7 @@
 use crate::app::{
     report::{
         content::{Conclusion, Content, FindingContent, PairContent},
+        parts::CHECKABLE,
         text,
     },
     verdict::{Severity, Verdict},
@@ -15,7 +16,7 @@ pub(super) fn of(content: &Content) -> Vec<Case> {
     let mut cases: Vec<Case> = findings.map(finding).chain(pairs.map(pair)).collect();
     let is_explained = cases.iter().any(|it| it.status == Status::Inconclusive);
     if let Some(reason) = content.reason.as_ref().filter(|_| !is_explained) {
-        cases.push(Case::new("the application can be checked", Status::Inconclusive, reason));
+        cases.push(Case::new(CHECKABLE, Status::Inconclusive, reason));
     }
     cases
 }

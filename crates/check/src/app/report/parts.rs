@@ -17,7 +17,7 @@ use crate::app::{
 };
 use locklab_report::{Part, counted};
 
-const CHECKABLE: &str = "the application can be checked";
+pub(super) const CHECKABLE: &str = "the application can be checked";
 
 pub(super) fn of(check: &Check<'_>, content: &Content) -> Vec<Part> {
     let findings = check.findings().into_iter().map(|(_, it)| it).zip(&content.findings);

@@ -3,21 +3,19 @@
 use std::{
     collections::{BTreeMap, BTreeSet},
     env,
-    fs::File,
-    io::Read,
     net::SocketAddr,
-    path::{Path, PathBuf},
+    path::PathBuf,
 };
 
 use crate::app::{
     database::login::{Login, encoded},
     dialect::Dialect,
+    project::text_file,
 };
 
 /// These take precedence over the variables that Locklab sets.
 pub(crate) const REMOVED: [&str; 5] =
     ["PGSERVICE", "PGHOSTADDR", "PGREQUIRESSL", "MYSQL_UNIX_PORT", "SPRING_DATA_REDIS_SSL_ENABLED"];
-const FILE_MAX: u64 = 1 << 20;
 /// The files from which frameworks read variables in development and in tests.
 const DOTENV_FILES: [&str; 7] = [
     ".env",
@@ -218,20 +216,13 @@ pub(crate) fn cache_folder() -> Option<PathBuf> {
 /// Each variable with the file that sets it, if any. A later one overrides an earlier one.
 fn user_variables() -> impl Iterator<Item = (Option<&'static str>, String, String)> {
     let files = DOTENV_FILES.into_iter().flat_map(|file| {
-        parse_dotenv(&read_file(file)).into_iter().map(move |(name, it)| (Some(file), name, it))
+        parse_dotenv(&text_file::read(file))
+            .into_iter()
+            .map(move |(name, it)| (Some(file), name, it))
     });
     let inherited = env::vars_os()
         .filter_map(|(name, it)| Some((None, name.into_string().ok()?, it.into_string().ok()?)));
     files.chain(inherited)
-}
-
-/// The start of a file. A folder or a pipe of that name is empty.
-pub(crate) fn read_file(name: &str) -> String {
-    let mut bytes = Vec::new();
-    if Path::new(name).is_file() {
-        File::open(name).and_then(|file| file.take(FILE_MAX).read_to_end(&mut bytes)).ok();
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
 }
 
 /// Skips what it does not understand: each framework has its own syntax.
@@ -301,7 +292,7 @@ pub fn dotenv_warning() -> Option<String> {
             names.join(", ")
         )
     }));
-    if read_file("config/database.yml").contains("primary:") {
+    if text_file::read("config/database.yml").contains("primary:") {
         warnings.push(
             "The file config/database.yml has several databases, and Rails applies DATABASE_URL \
              only to the primary one. Make the others read DB_HOST and DB_PORT."

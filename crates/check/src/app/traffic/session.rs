@@ -101,18 +101,18 @@ impl Session {
         (statement.label() == label).then(|| Sql::parse(text, dialect).with_clause("FOR UPDATE"))
     }
 
-    /// Waits until the statement may be sent. Returns whether it is a step of the schedule.
-    pub(crate) async fn hold(&mut self, statement: Option<Statement>) -> Result<bool, Closed> {
-        let Some((slot, statement)) = self.slot.zip(statement) else { return Ok(false) };
+    /// Waits until the statement may be sent.
+    pub(crate) async fn hold(&mut self, statement: Option<Statement>) -> Result<(), Closed> {
+        let Some((slot, statement)) = self.slot.zip(statement) else { return Ok(()) };
         match statement.kind {
             Kind::Begin if self.preamble.len() < PREAMBLE_MAX => {
                 self.preamble.push(statement.text);
-                return Ok(false);
+                return Ok(());
             }
-            Kind::Incidental | Kind::Begin => return Ok(false),
+            Kind::Incidental | Kind::Begin => return Ok(()),
             Kind::End if !self.has_steps => {
                 self.preamble.clear();
-                return Ok(false);
+                return Ok(());
             }
             _ => {}
         }
@@ -147,7 +147,7 @@ impl Session {
             return Err(Closed::Disconnected);
         }
         self.count_blocked(is_blocking);
-        Ok(self.step.is_some())
+        Ok(())
     }
 
     /// Whether its statements are steps at present.

@@ -10,7 +10,12 @@ use crate::{
             sql_text::{Clauses, Sql, elide},
         },
     },
-    engine::{footprint::Footprint, redis_command::Command, redis_link, resp::shorten},
+    engine::{
+        footprint::Footprint,
+        redis_command::{self, Command},
+        redis_link,
+        resp::shorten,
+    },
 };
 
 /// Statements that neither read nor write rows.
@@ -189,7 +194,7 @@ impl Statement {
     }
 
     pub(crate) fn redis(command: &Command) -> Self {
-        let is_script = command.name.starts_with("EVAL") || command.name.starts_with("FCALL");
+        let is_script = redis_command::is_script(&command.name);
         let key = command.arguments.get(if is_script { 2 } else { 0 });
         let key = String::from_utf8_lossy(key.map_or(&[][..], Vec::as_slice));
         let key = key.split(|it: char| !it.is_alphanumeric());
@@ -261,7 +266,7 @@ impl Statement {
     }
 
     pub(crate) fn is_script(&self) -> bool {
-        self.commands.iter().any(|(name, _)| name.starts_with("EVAL") || name.starts_with("FCALL"))
+        self.commands.iter().any(|(name, _)| redis_command::is_script(name))
     }
 
     /// Whether it is `BEGIN` or `START TRANSACTION`.

@@ -9,7 +9,10 @@ use tokio::{
 };
 
 use crate::{
-    engine::inconclusive::{Measured, inconclusive},
+    engine::{
+        inconclusive::{Measured, inconclusive},
+        redis_command,
+    },
     lock::{
         quota::{Decision, Rate},
         timestamps,
@@ -160,7 +163,7 @@ impl Calls<'_> {
     /// Lets these calls send all their commands, one call after the other.
     pub async fn run_in_order(&self, calls: &[Rc<Call>]) -> Measured<()> {
         let profile = self.case.profile;
-        let is_script = |step: &Step| step.name.starts_with("EVAL") || step.name == "FCALL";
+        let is_script = |step: &Step| redis_command::is_script(&step.name);
         // After a lone script, the next call need not wait for this one's HTTP client or exit.
         let is_atomic = matches!(&profile.acquire[..], [only] if is_script(only));
         let count = if is_atomic && profile.release.is_empty() { 1 } else { COMMANDS_MAX };
