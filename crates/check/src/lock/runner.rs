@@ -82,6 +82,7 @@ async fn check(
             run_limits(&context, &mut outcomes).await;
         };
         join(searched, cut_short.run_until_cancelled(limits)).await;
+        search.retry_alone().await;
     })
     .await;
 

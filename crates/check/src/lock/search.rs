@@ -94,6 +94,23 @@ impl<'a> Search<'a> {
         kind_hint::add(self.context, violations.collect()).await;
     }
 
+    /// Runs the essential schedules that had no result again, one at a time. Beside others, their
+    /// workers may have started too slowly for the lease.
+    pub(crate) async fn retry_alone(&mut self) {
+        for plan in self.results.essential_misses() {
+            if self.results.has_violation() {
+                break;
+            }
+            (self.context.progress)("Repeating a schedule that had no result".to_owned());
+            if let Ok(run) = Box::pin(schedule_run::run(self.context, &plan, self.free)).await {
+                let trial = plan.trial.to_string();
+                let reason = self.results.resolve(plan, run);
+                self.context.retries.borrow_mut().extend(reason.map(|it| (trial, it)));
+            }
+        }
+        self.replay_findings().await;
+    }
+
     fn add(&mut self, candidates: Vec<Candidate>) {
         let selected = self.context.args.trials();
         // A renewal must be discovered before any trial can deviate at it.

@@ -29,8 +29,8 @@ struct Coverage {
     ran: u64,
     /// Whether a schedule put the lock to this trial's test.
     is_tested: bool,
-    /// Why schedules had no result.
-    missed: Vec<String>,
+    /// The schedules that had no result, each with the reason.
+    missed: Vec<(Plan, String)>,
 }
 
 #[derive(Default)]
@@ -65,7 +65,7 @@ impl SearchResults {
         let coverage = self.coverage.entry(plan.trial).or_default();
         let run = match run {
             Ok(run) => run,
-            Err(Inconclusive(reason)) => return coverage.missed.push(reason),
+            Err(Inconclusive(reason)) => return coverage.missed.push((plan, reason)),
         };
         coverage.ran += 1;
         coverage.is_tested |= run.exercised_trial;
@@ -80,6 +80,25 @@ impl SearchResults {
         } else if run.reversed_tokens.is_some() {
             self.reversed_tokens.get_or_insert(run);
         }
+    }
+
+    /// The schedules without a result that nothing else makes up for: those in real time, and the
+    /// first of each trial that needs no fault.
+    pub(crate) fn essential_misses(&self) -> Vec<Plan> {
+        let plans = self.coverage.values().flat_map(|coverage| {
+            let plans = coverage.missed.iter().map(|(plan, _)| plan);
+            let is_plain = |it: &&Plan| it.timing.is_none() && it.faults() == 0;
+            plans.clone().filter(|it| it.timing.is_some()).chain(plans.clone().find(is_plain))
+        });
+        plans.cloned().collect()
+    }
+
+    /// Replaces the miss of a schedule with its result. Returns the reason for the miss.
+    pub(crate) fn resolve(&mut self, plan: Plan, run: Run) -> Option<String> {
+        let missed = &mut self.coverage.get_mut(&plan.trial)?.missed;
+        let (_, reason) = missed.remove(missed.iter().position(|(it, _)| *it == plan)?);
+        self.add(plan, Ok(run));
+        Some(reason)
     }
 
     /// Makes a replayed run the finding of its trial, unless that has one with fewer faults.
@@ -145,7 +164,7 @@ impl SearchResults {
         let needs_own_schedule = trial != Trial::EarlyRelease;
         let is_unmeasured = needs_own_schedule && !coverage.is_tested
             || self.missed() * INCONCLUSIVE_DIVISOR > self.missed() + self.schedules();
-        let missed = coverage.missed.first().map(|reason| {
+        let missed = coverage.missed.first().map(|(_, reason)| {
             let all = counted(coverage.ran + self.missed_of(trial), "schedule", "schedules");
             format!("{} of {all} had no result: {reason}", coverage.missed.len())
         });
