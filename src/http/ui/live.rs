@@ -63,7 +63,7 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
     let page_body = app.live.open(View::Live, render).await;
     let main = html! {
         p.lead {
-            "This page shows up to five minutes of metrics from " (process_table::scope_label(&app.fleet))
+            "Up to five minutes of metrics from " (process_table::scope_label(&app.fleet))
             ". The charts skip idle periods, at the dotted lines, and widen short runs. "
             (ui::request_button(&["live/clear"], "Clear"))
         }

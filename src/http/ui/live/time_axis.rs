@@ -83,8 +83,8 @@ impl<'a> TimeAxis<'a> {
         self.points().find(|(_, second)| second.at == time).map(|(at, _)| *at)
     }
 
-    /// One period has evenly spaced ticks. Several share no scale, so each has one label: the age of
-    /// its last purchase, as in the list of events.
+    /// One period has evenly spaced ticks. Several share no scale, so each has one label, at its
+    /// last purchase, whose age is also in the list of events.
     pub fn labels(&self) -> Vec<(f64, String)> {
         let Some((now, _)) = self.store.last else { return Vec::new() };
         let age = |second: &Second| match (now - second.at).as_secs_f64().round() {
@@ -98,11 +98,12 @@ impl<'a> TimeAxis<'a> {
             labels.extend(ticks.map(|(at, second)| (*at, age(second))));
         } else {
             let distance_min = self.length() / (LABELS_MAX + 1) as f64;
-            for period in self.periods.iter().rev() {
-                let middle = period[0].0.midpoint(period[period.len() - 1].0);
-                let last = period.iter().rfind(|(_, second)| !second.strategies.is_empty());
-                if labels.last().is_none_or(|(at, _)| at - middle >= distance_min) {
-                    labels.extend(last.map(|(_, second)| (middle, age(second))));
+            let ends = self.periods.iter().rev().filter_map(|period| {
+                period.iter().rfind(|(_, second)| !second.strategies.is_empty())
+            });
+            for (at, second) in ends {
+                if labels.last().is_none_or(|(later, _)| later - at >= distance_min) {
+                    labels.push((*at, age(second)));
                 }
             }
         }
