@@ -15,7 +15,7 @@ use crate::http::{
     ui::{Page, alerts},
 };
 
-const TITLE: &str = "Watch distributed locks fail";
+const TITLE: &str = "Find races, and watch locks fail";
 const CHECK_APP_PAGE: &str = include_str!("../../../../docs/check-app.md");
 /// How many recent races are listed.
 const RECENT: usize = 5;
@@ -31,8 +31,8 @@ pub async fn page(app: &App) -> Page {
         div.hero {
             h1 { (TITLE) }
             p.lead {
-                "Locklab is a test bed for distributed locks. It sells limited stock under real \
-                 Redis, etcd, ZooKeeper and SQL locks, and shows when a lock fails."
+                "Locklab finds race conditions in your application, and shows how Redis, etcd, \
+                 ZooKeeper and SQL locks fail on real servers."
             }
             div.ways {
                 (start.button(Lesson::NoLock, "main", "See how locks fail"))
