@@ -188,7 +188,9 @@ impl Traffic {
         if client.is_preparing {
             return Admission::Free;
         }
-        if !client.is_scheduled || !is_worker && self.background.contains(&label) {
+        // An application's own consumer may connect only after its first operation has begun.
+        let is_consumer = step.statement.is_blocking() && self.polls.fetches.contains(&label);
+        if !client.is_scheduled || !is_worker && (is_consumer || self.background.contains(&label)) {
             if step.statement.kind == Kind::End {
                 return Admission::Free;
             }
