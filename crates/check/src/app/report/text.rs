@@ -241,6 +241,9 @@ impl Writer {
         if let Some(origin) = line.origin() {
             let origin =
                 if shows_all || !line.source.is_empty() { origin } else { shorten(&origin, room) };
+            // A long path moves left, because a broken one cannot be clicked or copied.
+            let longest = origin.split(' ').map(|it| it.chars().count()).max().unwrap_or_default();
+            let indent = indent.min(self.width.saturating_sub(longest + 2 * INDENT));
             self.wrapped(
                 indent + INDENT,
                 indent + 2 * INDENT,
