@@ -110,9 +110,10 @@ fn gap_lock(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
 /// Both hold a shared lock on one row, and then want it exclusively.
 fn lock_upgrade(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
     let [victim, waiter] = cycle.map(|it| &history[it].statement);
-    let is_one_row =
-        victim.tables.len() == 1 && victim.tables == waiter.tables && row(victim) == row(waiter);
-    let table = victim.tables.first().filter(|_| is_one_row && !is_insert(victim))?;
+    let is_one_row = victim.tables == waiter.tables && row(victim) == row(waiter);
+    let only_table = victim.tables.first().filter(|_| victim.tables.len() == 1);
+    let table =
+        victim.target.as_ref().or(only_table).filter(|_| is_one_row && !is_insert(victim))?;
     let [own, rival] = held(history, cycle, |lock, _| {
         let lock = &history[lock].statement;
         // An insert reads the tables that its foreign keys refer to.
