@@ -22,6 +22,8 @@ pub(crate) struct Command {
     pub arguments: Vec<Vec<u8>>,
     /// Its name and its first key, or those of each command in its transaction.
     pub keys: Vec<(String, Vec<u8>)>,
+    /// The SHA-1 of its script, which is the same in `EVAL` and `EVALSHA`.
+    pub script_hash: Option<String>,
     /// Identifies its script, or the commands of its transaction.
     parts: Vec<String>,
 }
@@ -42,9 +44,23 @@ impl Command {
             ("EVALSHA" | "FCALL", _) => words.get(1).cloned(),
             _ => None,
         };
+        let script_hash = match (name.trim_end_matches("_RO"), value) {
+            ("EVAL", Value::Array(items)) => items.get(1).and_then(sha1),
+            ("EVALSHA", _) => {
+                arguments.first().map(|it| String::from_utf8_lossy(it).to_lowercase())
+            }
+            _ => None,
+        };
         let key = arguments.get(if script.is_some() { 2 } else { 0 }).cloned().unwrap_or_default();
         let keys = Vec::from_iter((name != "MULTI").then(|| (name.clone(), key)));
-        Some(Self { name, text: words.join(" "), arguments, keys, parts: Vec::from_iter(script) })
+        Some(Self {
+            name,
+            text: words.join(" "),
+            arguments,
+            keys,
+            script_hash,
+            parts: Vec::from_iter(script),
+        })
     }
 
     /// Adds a command to this `MULTI`.
@@ -91,6 +107,11 @@ impl Command {
              single-server client"
         )))
     }
+}
+
+fn sha1(script: &Value) -> Option<String> {
+    let Value::BulkString(bytes) = script else { return None };
+    Some(redis::Script::new(str::from_utf8(bytes).ok()?).get_hash().to_owned())
 }
 
 /// Leaves out the words with digits, in case a token or a time is part of the script.

@@ -86,6 +86,7 @@ fn polls(log: &IdleLog) -> Polls {
     Polls {
         labels: labels(|_| true),
         fetches: labels(|it| it.has_been_empty && (it.is_periodic() || it.statement.is_blocking())),
+        scripts: log.0.values().filter_map(|it| it.statement.script_hash.clone()).collect(),
         periodic: labels(IdleStatement::is_periodic),
         period: log.0.values().filter_map(|it| it.period).max().unwrap_or_default(),
     }

@@ -117,6 +117,8 @@ pub(crate) struct Client {
     pub blocked: usize,
     /// Whether its operation's `prepare` runs, whose statements are neither held nor idle.
     pub is_preparing: bool,
+    /// Whether its application also consumes the workers' queue.
+    pub has_consumer: bool,
     /// The cookies that the application set during `prepare`.
     pub cookies: BTreeMap<String, String>,
 }
@@ -127,7 +129,9 @@ pub(crate) struct Polls {
     pub labels: BTreeSet<u32>,
     /// Those that look for a job, and found none.
     pub fetches: BTreeSet<u32>,
-    /// Those that it repeats.
+    /// The hashes of its Redis scripts.
+    pub scripts: BTreeSet<String>,
+    /// The labels that it repeats.
     pub periodic: BTreeSet<u32>,
     /// The longest time between two repeats.
     pub period: Duration,
@@ -188,14 +192,13 @@ impl Traffic {
         if client.is_preparing {
             return Admission::Free;
         }
-        // An application's own consumer may connect only after its first operation has begun.
-        let is_consumer = step.statement.is_blocking() && self.polls.fetches.contains(&label);
-        if !client.is_scheduled || !is_worker && (is_consumer || self.background.contains(&label)) {
+        if !is_worker && self.is_consumer(&step) {
+            self.clients[step.slot].has_consumer = true;
+            return Admission::Parked(self.generation);
+        }
+        if !client.is_scheduled || !is_worker && self.background.contains(&label) {
             if step.statement.kind == Kind::End {
                 return Admission::Free;
-            }
-            if !is_worker && self.polls.fetches.contains(&label) {
-                return Admission::Parked(self.generation);
             }
             if !is_worker && step.statement.is_blocking() {
                 self.background.insert(label);
@@ -212,6 +215,20 @@ impl Traffic {
         step.request = self.exchanges.iter().rposition(|it| it.slot == step.slot);
         self.steps.push(step);
         Admission::Step(self.run, self.steps.len() - 1)
+    }
+
+    /// Whether an application's statement looks for a job that is meant for the workers.
+    fn is_consumer(&self, Step { slot, statement, .. }: &Step) -> bool {
+        let label = statement.label();
+        let client = &self.clients[*slot];
+        // Its consumer may connect only after the first operation has begun.
+        let is_background =
+            !client.is_scheduled || self.background.contains(&label) || statement.is_blocking();
+        // BullMQ gives up a wait that gets no reply, and then takes a job with a script.
+        let is_claim = client.has_consumer
+            && statement.script_hash.as_ref().is_some_and(|it| self.polls.scripts.contains(it));
+        is_claim
+            || is_background && statement.kind != Kind::End && self.polls.fetches.contains(&label)
     }
 
     pub(super) fn idle_log(&mut self, slot: usize) -> &mut IdleLog {

@@ -98,6 +98,7 @@ pub(crate) struct Statement {
     pub clauses: Clauses,
     /// The Redis commands that it runs, each with its first key.
     pub commands: Vec<(String, Vec<u8>)>,
+    pub script_hash: Option<String>,
     pub footprint: Footprint,
     pub interior: Interior,
     /// Whether the undo log would miss it, or change what it does.
@@ -209,6 +210,7 @@ impl Statement {
             set.insert(REDIS, &BTreeSet::from([String::from_utf8_lossy(key).into_owned()]));
         }
         statement.commands.clone_from(&command.keys);
+        statement.script_hash.clone_from(&command.script_hash);
         let values = command.arguments.iter().map(|it| String::from_utf8_lossy(it).into_owned());
         statement.clauses.values = values.collect();
         statement
