@@ -212,7 +212,7 @@ async fn traffic(case: &mut Case<'_>, period: Duration) -> Measured<Run> {
             Some(_) => None,
         };
         if let Some(recovered) = recovered {
-            if has_traffic_gap(&case.histories(), recovered, period) {
+            if has_traffic_gap(case, recovered, period) {
                 return inconclusive(TOO_SLOW);
             }
             return Ok(Run { recovered_after: Some(recovered - began), blocks_for, ..passed() });
@@ -268,12 +268,19 @@ async fn end_round(workers: &[Rc<Worker>], period: Duration) -> Measured<()> {
     Ok(())
 }
 
-/// Whether the traffic paused for long enough that any key could expire.
-fn has_traffic_gap(workers: &[History], until: Instant, period: Duration) -> bool {
-    let steps = workers.iter().flat_map(|worker| worker.steps_in(Phase::Acquire));
-    let mut times: Vec<Instant> = steps.map(Step::finished).filter(|at| *at <= until).collect();
-    times.sort();
-    times.windows(2).any(|pair| pair[1] - pair[0] >= period.mul_f64(0.9))
+/// Whether the traffic paused for long enough that any key could expire. Of a semaphore's attempts,
+/// only those that get a permit may renew it.
+fn has_traffic_gap(case: &Case<'_>, until: Instant, period: Duration) -> bool {
+    let workers = case.histories();
+    let has_gap = |is_counted: fn(&Step) -> bool, gap: Duration| {
+        let steps = workers.iter().flat_map(|worker| worker.steps_in(Phase::Acquire));
+        let times = steps.filter(|it| is_counted(it)).map(Step::finished);
+        let mut times: Vec<Instant> = times.filter(|at| *at <= until).collect();
+        times.sort();
+        times.windows(2).any(|pair| pair[1] - pair[0] >= gap)
+    };
+    has_gap(|_| true, period.mul_f64(0.9))
+        || case.args.holders > 1 && has_gap(Step::mutates, period.mul_f64(0.98))
 }
 
 /// The finding that `refused`, of the round that begins with worker `first`, found no permit.
