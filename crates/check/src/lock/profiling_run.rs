@@ -229,11 +229,20 @@ async fn profile_uncontended(case: &mut Case<'_>) -> Measured<Profile> {
         case.profile.keys.is_empty() || keys.iter().all(|key| case.profile.keys.contains(key));
     let has_second_resolution = times.iter().any(|time| time.has_second_resolution);
     let needs_clock = case.args.ttl.or(deadline).is_some() || has_second_resolution;
+    let mut warnings = warnings(case.args, &values, key_ttl, &process_ids);
+    if has_second_resolution && ttl.is_some_and(|ttl| ttl <= Duration::from_secs(1)) {
+        warnings.push(
+            "The lock stores a time in whole seconds. If that ends the lease, a lease of 1 s or \
+             less can end at once, and the check cannot tell an overlap from an expiry. Use \
+             milliseconds, or a longer lease."
+                .to_owned(),
+        );
+    }
     Ok(Profile {
         named_keys: if is_named && is_stable { keys.clone() } else { Vec::new() },
         stable_keys: held.keys().filter(|_| is_stable).cloned().collect(),
         kinds: values.iter().map(|key| key.kind.clone()).collect(),
-        warnings: warnings(case.args, &values, key_ttl, &process_ids),
+        warnings,
         expires: key_ttl.is_some(),
         needs_replica: case.profile.needs_replica,
         has_timestamps: !times.is_empty(),
