@@ -26,7 +26,8 @@ pub fn command(program: impl AsRef<OsStr>) -> Command {
 }
 
 /// The directories of `PATH`, or those that a shell searches without one.
-pub(super) fn search_path() -> Vec<path::PathBuf> {
+#[must_use]
+pub fn search_path() -> Vec<path::PathBuf> {
     let variable = env::var_os("PATH").unwrap_or_else(|| "/usr/local/bin:/usr/bin:/bin".into());
     env::split_paths(&variable).collect()
 }

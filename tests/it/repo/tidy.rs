@@ -27,8 +27,6 @@ fn only_allowed_files_read_the_environment() {
             "crates/cli/src/environment.rs",
             "crates/embedded/src/clean_env.rs",
             "crates/check/src/app/testbed/environment.rs",
-            // Only PATH, to name the programs of the application that are missing.
-            "crates/check/src/app/prerequisites.rs",
         ];
         let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
         let reads = code.into_iter().any(|line| line.contains("env::var"));

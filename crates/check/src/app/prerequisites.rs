@@ -6,7 +6,7 @@ use crate::app::{
     dialect::Dialect,
     project::{operation::Action, settings::Project},
 };
-use locklab_embedded::{mysql, postgres, redis};
+use locklab_embedded::{clean_env, mysql, postgres, redis};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Package {
@@ -71,9 +71,8 @@ fn install_command(release: &str, packages: &[Package]) -> Option<String> {
 
 /// A program with a path does not count, because the setup may build it.
 fn is_absent(program: &OsStr) -> bool {
-    let folders = env::var_os("PATH").unwrap_or_default();
     Path::new(program).parent() == Some(Path::new(""))
-        && !env::split_paths(&folders).any(|folder| folder.join(program).is_file())
+        && !clean_env::search_path().iter().any(|folder| folder.join(program).is_file())
 }
 
 #[cfg(test)]
