@@ -1,6 +1,7 @@
 //! What both checkers run on: the scheduler, the explorer, the user's processes, and the Redis
 //! protocol. It knows nothing about locks or databases.
 
+pub(crate) mod calendar;
 pub(crate) mod explorer;
 pub(crate) mod flags;
 pub(crate) mod footprint;

@@ -1,7 +1,10 @@
 //! Recognizes key names that change with the clock, such as `lock:179853101` or `lock:2031-01-02`.
 //! Such a lock gives no mutual exclusion when its name changes.
 
-use crate::{engine::redis_command::KeyId, lock::timestamps};
+use crate::{
+    engine::{calendar::unix_time, redis_command::KeyId},
+    lock::timestamps,
+};
 
 const DAY: u64 = 86_400;
 
@@ -37,23 +40,8 @@ fn is_period(number: u64, now: u64) -> bool {
 /// Whether a text has a year, month and day that is today in some time zone.
 fn is_today(text: &str, now: u64) -> bool {
     let digits: String = text.chars().filter(char::is_ascii_digit).collect();
-    (now / DAY - 1..=now / DAY + 1).any(|day| digits.contains(&date(day)))
-}
-
-/// The day of this number since 1970, as `20310102`.
-fn date(mut day: u64) -> String {
-    // Every fourth year is a leap year until 2100.
-    let length = |year: u64, month: u64| match month {
-        2 => 28 + u64::from(year.is_multiple_of(4)),
-        4 | 6 | 9 | 11 => 30,
-        _ => 31,
-    };
-    let mut months = 1970 * 12;
-    while day >= length(months / 12, months % 12 + 1) {
-        day -= length(months / 12, months % 12 + 1);
-        months += 1;
-    }
-    format!("{}{:02}{:02}", months / 12, months % 12 + 1, day + 1)
+    let dates = (8..=digits.len()).filter_map(|end| unix_time(&digits[end - 8..end]));
+    dates.flat_map(u64::try_from).any(|time| (time / DAY).abs_diff(now / DAY) <= 1)
 }
 
 #[cfg(test)]

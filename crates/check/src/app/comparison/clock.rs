@@ -2,6 +2,8 @@
 
 use nix::time::{ClockId, clock_gettime};
 
+use crate::engine::calendar::unix_time;
+
 pub(super) const DAY: f64 = 86_400.0;
 /// A number that is further than this from the run is no Unix time.
 const EPOCH_RANGE: f64 = 20.0 * 365.0 * DAY;
@@ -45,11 +47,11 @@ pub(super) fn date_length(text: &str) -> Option<usize> {
 pub(crate) fn offset(text: &str, clock: Clock) -> Option<f64> {
     if date_length(text) == Some(text.len()) {
         let digits: String = text.chars().take(19).filter(char::is_ascii_digit).collect();
-        return Some(civil(&digits)? - clock.start);
+        return Some(unix_time(&digits)? as f64 - clock.start);
     }
     let number: f64 =
         text.parse().ok().filter(|_| text.starts_with(|it: char| it.is_ascii_digit()))?;
-    let compact = civil(text).filter(|_| text.len() >= 12);
+    let compact = unix_time(text).filter(|_| text.len() >= 12).map(|it| it as f64);
     let candidates = compact.into_iter().chain([1.0, 1e3, 1e6, 1e9].map(|scale| number / scale));
     candidates.map(|time| time - clock.start).find(|offset| offset.abs() < EPOCH_RANGE)
 }
@@ -58,18 +60,6 @@ pub(crate) fn offset(text: &str, clock: Clock) -> Option<f64> {
 pub(super) fn precision(times: &[f64]) -> f64 {
     let divides = |unit: &f64| times.iter().all(|time| (time.round() % unit).abs() < 0.5);
     [DAY, 3_600.0, 60.0].into_iter().find(divides).unwrap_or(1.0)
-}
-
-/// The Unix time of `YYYYMMDD[hhmm[ss]]`.
-fn civil(digits: &str) -> Option<f64> {
-    let field = |at: usize, length: usize| digits.get(at..at + length)?.parse::<i64>().ok();
-    let month = field(4, 2).filter(|it| (1..=12).contains(it))?;
-    // Years begin in March, so that the leap day is their last.
-    let year = field(0, 4)? - i64::from(month <= 2);
-    let day_of_year = (153 * ((month + 9) % 12) + 2) / 5 + field(6, 2)? - 1;
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + day_of_year - 719_468;
-    let [hour, minute, second] = [8, 10, 12].map(|at| field(at, 2).unwrap_or_default());
-    Some((((days * 24 + hour) * 60 + minute) * 60 + second) as f64)
 }
 
 /// For example, "now + 30 days".
