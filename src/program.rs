@@ -53,9 +53,8 @@ pub fn run() -> ExitCode {
             return if clap_error.use_stderr() { EXIT_USAGE.into() } else { ExitCode::SUCCESS };
         }
     };
-    if let Some(Err(error)) = matches.subcommand_matches(check_app::NAME).map(check_app::isolate) {
-        writeln!(io::stderr(), "locklab: {error}").ok();
-        return error.exit().into();
+    if let Some(Err(code)) = matches.subcommand_matches(check_app::NAME).map(check_app::isolate) {
+        return code.into();
     }
     let runtime = reexec.and_then(|()| check_thread_limit()).and_then(|()| runtime(&cli));
     let runtime = match runtime {

@@ -31,8 +31,18 @@ pub fn command() -> Command {
 /// Isolates this process if the subcommand asks for that. It must have only one thread.
 ///
 /// # Errors
-/// Isolation is required, but unavailable.
-pub fn isolate(matches: &ArgMatches) -> Result<(), ScenarioError> {
+/// The exit code, if isolation is required but unavailable. The cause has then been reported, also
+/// to CI.
+pub fn isolate(matches: &ArgMatches) -> Result<(), u8> {
+    let Err(error) = try_isolate(matches) else { return Ok(()) };
+    let reported = CiOutput::start(NAME, matches).and_then(|ci| ci.finish(Err(error)));
+    Err(reported.unwrap_or_else(|error| {
+        writeln!(io::stderr(), "locklab: {error}").ok();
+        error.exit()
+    }))
+}
+
+fn try_isolate(matches: &ArgMatches) -> Result<(), ScenarioError> {
     let (args, _) = check_command::parse::<CheckAppArgs>(matches)?;
     let runs_commands = !matches.get_flag("init") && !matches.contains_id("example");
     // `run` reports what is wrong with the project.

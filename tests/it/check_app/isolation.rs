@@ -59,3 +59,21 @@ async fn commands_reach_only_the_ports_that_are_allowed() {
         listener.accept().unwrap();
     }
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn unavailable_isolation_runs_nothing_and_replaces_the_junit_file() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::write(folder.path().join("races.xml"), "an earlier pass").unwrap();
+    // The limit applies only inside the new user namespace.
+    let mut command = shell(
+        "unshare --map-root-user sh -c 'echo 0 >/proc/sys/user/max_mnt_namespaces && \
+         exec locklab check-app --isolate --junit races.xml --setup \"touch ran\" -- true'",
+    );
+    command.current_dir(&folder);
+    let (code, output) = run(command).await;
+    assert!(code == 2 && output.contains("pass --no-isolate"), "{output}");
+    let junit = fs::read_to_string(folder.path().join("races.xml")).unwrap();
+    assert!(junit.contains("<error") && junit.contains("cannot isolate"), "{junit}");
+    assert!(!folder.path().join("ran").exists());
+}
