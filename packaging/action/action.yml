@@ -32,4 +32,5 @@ runs:
         ARGUMENTS: ${{ inputs.arguments }}
       run: |
         read -ra arguments <<<"$ARGUMENTS"
-        locklab check-app "${arguments[@]}"
+        # On one stream, the report stays between the lines that turn workflow commands off and on.
+        locklab check-app "${arguments[@]}" 2>&1
