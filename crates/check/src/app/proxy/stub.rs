@@ -148,15 +148,22 @@ async fn answer(
 
 /// The parameters of a call for display. Commands inherit the user's real credentials.
 fn masked(parameters: &Map<String, Value>) -> String {
-    let parameter = |(name, value): (&String, &Value)| match value {
-        _ if SECRET_WORDS.iter().any(|it| name.to_lowercase().contains(it)) => {
-            format!("{name}=***")
-        }
-        Value::String(text) => format!("{name}={text}"),
-        Value::Object(members) => format!("{name}={{{}}}", masked(members)),
-        other => format!("{name}={other}"),
+    let parameter = |(name, value): (&String, &Value)| {
+        let is_secret = SECRET_WORDS.iter().any(|it| name.to_lowercase().contains(it));
+        format!("{name}={}", if is_secret { "***".to_owned() } else { masked_value(value) })
     };
     parameters.iter().map(parameter).collect::<Vec<_>>().join(" ")
+}
+
+fn masked_value(value: &Value) -> String {
+    match value {
+        Value::String(text) => text.clone(),
+        Value::Object(members) => format!("{{{}}}", masked(members)),
+        Value::Array(items) => {
+            format!("[{}]", items.iter().map(masked_value).collect::<Vec<_>>().join(", "))
+        }
+        other => other.to_string(),
+    }
 }
 
 /// Records a call, unless it repeats an idempotency key: that gets the first response again.
@@ -219,5 +226,14 @@ mod tests {
         for text in ["GET", "GET /a", "GET a {}", "GET /a {a}"] {
             assert!(text.parse::<StubReply>().unwrap_err().contains("METHOD PATH"), "{text}");
         }
+    }
+
+    #[test]
+    fn secrets_are_masked_at_any_depth() {
+        let parameters = json!({ "a": 5, "client_secret": "x", "d": [{ "Token": "y", "e": "z" }] });
+        assert_eq!(
+            masked(parameters.as_object().unwrap()),
+            "a=5 client_secret=*** d=[{Token=*** e=z}]"
+        );
     }
 }
