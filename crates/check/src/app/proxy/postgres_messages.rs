@@ -298,4 +298,15 @@ mod tests {
             assert_eq!(responses.reply.summary(|_| false), summary);
         }
     }
+
+    #[test]
+    fn deallocated_statements_make_room_for_new_ones() {
+        let mut requests = Requests::default();
+        for number in 0..PREPARED_MAX {
+            requests.read(&message(b'P', format!("s{number}\0SELECT 1\0\0\0").as_bytes()));
+            requests.read(&message(b'Q', format!("DEALLOCATE s{number}\0").as_bytes()));
+        }
+        let (text, _) = conversation().iter().find_map(|it| requests.read(it)).unwrap();
+        assert_eq!(text, "SELECT $1");
+    }
 }

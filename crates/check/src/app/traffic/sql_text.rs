@@ -431,4 +431,10 @@ mod tests {
             }
         }
     }
+
+    #[test]
+    fn a_script_with_an_executable_comment_is_not_split() {
+        let sql = Sql::parse("SELECT 1; /*!40101 SET NAMES utf8 */; SELECT 2", Dialect::Mysql);
+        assert_eq!(sql.statements(), None);
+    }
 }
