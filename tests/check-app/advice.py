@@ -27,7 +27,7 @@ cursor = db.cursor()
 def setup():
     cursor.execute("CREATE TABLE posts (id int PRIMARY KEY, likes int)")
     cursor.execute("CREATE TABLE likes (post int, FOREIGN KEY (post) REFERENCES posts (id))")
-    cursor.execute("INSERT INTO posts VALUES (1, 0)")
+    cursor.execute("INSERT INTO posts VALUES (1, 0), (3, 9), (4, 9)")
 
 
 def gap_lock():
@@ -48,6 +48,21 @@ def replace_set():
         cursor.execute("SELECT id FROM posts WHERE id = 1 FOR UPDATE")
     cursor.execute("DELETE FROM likes WHERE post = 1")
     cursor.execute("INSERT INTO likes VALUES (1)")
+
+
+def guarded_order():
+    buyer = int(os.environ["BUYER"])
+    posts = [3, 4] if buyer == 1 or IS_FIXED else [4, 3]
+    for post in posts:
+        take = "UPDATE posts SET likes = likes - %s WHERE id = %s AND likes >= %s"
+        cursor.execute(take, [buyer, post, buyer])
+
+
+def different_keys():
+    key = 1 if IS_FIXED else int(os.environ["BUYER"])
+    cursor.execute("SELECT pg_advisory_xact_lock(%s)", [key])
+    [likes] = cursor.execute("SELECT likes FROM posts WHERE id = 1").fetchone()
+    cursor.execute("UPDATE posts SET likes = %s WHERE id = 1", [likes + 1])
 
 
 def missing_retry():

@@ -46,8 +46,9 @@ async fn exhaustive_serializable() {
     assert_fix("write_skew", "serializable", [connect, &raised]).await;
 }
 
-/// The program fails with this anomaly, and passes once the advice is followed.
-async fn assert_advice(db: &str, variant: &str, anomaly: &str) {
+/// The program fails with this anomaly, and passes once the advice is followed. Returns the
+/// finding, as JSON.
+async fn assert_advice(db: &str, variant: &str, anomaly: &str) -> String {
     let check = async |suffix: &str| {
         let program = format!("--setup 'python advice.py setup' -- python advice.py {variant}");
         report(check_app(&format!("--json --db {db} {program} {suffix}"))).await
@@ -56,6 +57,7 @@ async fn assert_advice(db: &str, variant: &str, anomaly: &str) {
     assert!(code == 1 && broken["findings"][0]["anomaly"] == anomaly, "{broken:#}");
     let (code, fixed) = check("fixed").await;
     assert_eq!((code, verdict(&fixed)), (0, "ok"), "{fixed:#}");
+    broken["findings"][0].to_string()
 }
 
 #[tokio::test]
@@ -80,4 +82,17 @@ async fn exhaustive_missing_retry() {
 #[ignore = "slow"]
 async fn exhaustive_replaced_set() {
     assert_advice("postgres", "replace_set", "write-skew").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_lock_order_with_different_guards() {
+    assert_advice("postgres", "guarded_order", "lock-order").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_locks_with_different_keys() {
+    let finding = assert_advice("postgres", "different_keys", "lost-update").await;
+    assert!(finding.contains("but with another key"), "{finding}");
 }
