@@ -2,7 +2,12 @@
 
 use std::{fs, path::Path, process::Command};
 
-use crate::support::check_app_command::{check_app, run};
+use serde_json::{Value, json};
+
+use crate::support::{
+    binary::list,
+    check_app_command::{check_app, report, run},
+};
 
 fn in_folder(folder: &Path, flags: &str) -> Command {
     let mut command = check_app(flags);
@@ -81,4 +86,24 @@ async fn the_cookies_and_the_token_of_prepare_reach_the_operation() {
     let (code, output) = run(in_folder(folder.path(), "")).await;
     assert!(code == 0 && output.contains("request + command"), "{output}");
     assert!(!output.contains("skipped"), "{output}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_failed_prepare_does_not_hide_the_race_of_a_later_operation() {
+    let folder = tempfile::tempdir().unwrap();
+    let project = r#"
+        setup = "psql -Xqc 'CREATE TABLE t AS SELECT 1 AS n'"
+        [operations.first]
+        run = "psql -Xqc 'UPDATE t SET n = n + 1'"
+        [operations.second]
+        prepare = "false"
+        run = "psql -Xqc 'UPDATE t SET n = n + 2'"
+        [operations.third]
+        run = '''psql -Xqc "UPDATE t SET n = $(psql -XAtc 'TABLE t') + 1" '''
+    "#;
+    fs::write(folder.path().join("locklab.toml"), project).unwrap();
+    let (code, report) = report(in_folder(folder.path(), "--json")).await;
+    let is_third = |it: &Value| it["id"] == "race" && it["operations"] == json!(["third", "third"]);
+    assert!(code == 1 && list(&report, "findings").iter().any(is_third), "{report:#}");
 }
