@@ -121,3 +121,10 @@ async fn a_ttl_on_a_hash_field_is_a_lease() {
         assert!(code == 2 && report.to_string().contains("unknown command"), "{report:#}");
     }
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_short_lease_in_whole_seconds_gets_a_warning() {
+    let (_, report) = report(&["--only=release"], &handwritten("owner second", 1_000)).await;
+    assert!(report.to_string().contains("a time in whole seconds"), "{report:#}");
+}

@@ -243,3 +243,24 @@ impl SearchResults {
         }
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::lock::deviations::{Schedule, Timing};
+
+    #[test]
+    fn a_retry_replaces_the_miss_of_an_essential_schedule() {
+        let schedule = Schedule { actors: 1, deviations: Vec::new() };
+        let plan = |timing| Plan { schedule: schedule.clone(), trial: Trial::Crash, timing };
+        let [plain, timed] = [None, Some(Timing::Traffic)].map(plan);
+        let mut results = SearchResults::default();
+        for plan in [&plain, &plain, &timed] {
+            results.add(plan.clone(), Err(Inconclusive("too slow".to_owned())));
+        }
+        assert_eq!(results.essential_misses(), [timed.clone(), plain.clone()]);
+        assert_eq!(results.resolve(timed, Run::default()).unwrap(), "too slow");
+        assert_eq!((results.schedules(), results.missed()), (1, 2));
+        assert_eq!(results.essential_misses(), [plain]);
+    }
+}
