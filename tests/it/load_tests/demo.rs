@@ -30,7 +30,9 @@ async fn demo_script_runs_as_written() {
         let run = match variables[..] {
             // On an overloaded machine, buyers overlap only if they are held.
             ["LOCK=none"] => overlapping(&server, 50, script, &variables).await,
-            ["LOCKS=safe"] => overlapping(&server, 5, script, &variables).await,
+            ["LOCK=safe"] if script.starts_with("ttl-") => {
+                overlapping(&server, 5, script, &variables).await
+            }
             // A stall of over 130 ms would make `watchdog` lose a lease of the default TTL.
             [] => k6(&server.url, script, &["TTL=2s", "DELAY=4s", "VUS=2"]).await,
             _ => k6(&server.url, script, &variables).await,
