@@ -7,6 +7,7 @@ use crate::support::{
     check_command::{
         ROOT, SHORT_SEARCH, assert_no_mistakes, assert_no_mistakes_with, example, example_with,
     },
+    repository,
 };
 
 fn source(language: &str) -> String {
@@ -137,4 +138,12 @@ async fn exhaustive_the_java_example_passes() {
     fs::write(folder.path().join("Worker.java"), source("java")).unwrap();
     run(Command::new("javac").arg("Worker.java").current_dir(folder.path()));
     assert_no_mistakes(&in_folder(folder.path(), "java Worker")).await;
+}
+
+#[test]
+fn the_manual_shows_the_script_of_the_semaphore_example() {
+    let page = repository::read("docs/concurrency-limits.md");
+    let (script, _) = page.split_once("```lua\n").unwrap().1.split_once("```").unwrap();
+    let example = text(&binary::run(&["check", "--example=python", "--holders=3"]).stdout);
+    assert!(example.contains(&format!("\"\"\"\n{script}\"\"\"")), "{example}");
 }
