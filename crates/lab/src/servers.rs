@@ -186,7 +186,7 @@ async fn redis(
         mode: config.redis.redis_mode.into(),
         pool_size: config.redis.redis_pool_size,
         rights: redis_acl::REDIS,
-        wishes: redis_acl::REDIS_WISHES,
+        wishes: redis_acl::OPTIONAL_COMMANDS,
         timeout: config.command_timeout,
         prefix: config.redis_prefix.clone(),
         acks: config.redis.acks(),

@@ -258,7 +258,7 @@ impl Backends {
             ));
         }
         if strategy.id == StrategyId::Optimistic
-            && let Some(why) = self.redis.reason_against_sending(redis_acl::TO_WATCH)
+            && let Some(why) = self.redis.reason_against_sending(redis_acl::OPTIMISTIC_COMMAND)
         {
             return Some(format!("redis: {why}"));
         }

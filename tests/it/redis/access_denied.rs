@@ -10,7 +10,7 @@ use locklab_locks::clients::{
     status::ServerStatus,
 };
 use locklab_shop::{
-    backends::redis_acl::{REDIS, REDIS_WISHES},
+    backends::redis_acl::{OPTIONAL_COMMANDS, REDIS},
     product::Product,
 };
 use reqwest::StatusCode;
@@ -184,13 +184,13 @@ async fn each_missing_acl_permission_is_reported() {
         let options = RedisOptions {
             prefix: "shop:".parse().unwrap(),
             rights: REDIS,
-            wishes: REDIS_WISHES,
+            wishes: OPTIONAL_COMMANDS,
             timeout: BACKEND_TIMEOUT,
             ..RedisOptions::new(url)
         };
         // Most strategies do without these, and those that do not say so.
         let command = permission.replace('|', " ").to_uppercase();
-        let is_optional = REDIS_WISHES.iter().any(|(optional, _)| *optional == command);
+        let is_optional = OPTIONAL_COMMANDS.iter().any(|(optional, _)| *optional == command);
         let status = async || {
             let metrics = BackendMetrics::noop(BackendKind::Redis, "redis");
             let client = RedisClient::connect(&options, metrics).await.unwrap();

@@ -3,11 +3,11 @@
 use locklab_locks::clients::redis::RequiredCommand;
 
 /// The command that only `optimistic` sends.
-pub const TO_WATCH: &str = "BLPOP";
+pub const OPTIMISTIC_COMMAND: &str = "BLPOP";
 
 /// Commands without which most strategies can sell: the one for `optimistic`, and the one by which
 /// a request finds out whether others wait on other instances.
-pub const REDIS_WISHES: &[RequiredCommand] = &[(TO_WATCH, 2), ("PUBSUB NUMSUB", 1)];
+pub const OPTIONAL_COMMANDS: &[RequiredCommand] = &[(OPTIMISTIC_COMMAND, 2), ("PUBSUB NUMSUB", 1)];
 
 /// Every other command that a strategy sends to the Redis of the stock, directly or in a script,
 /// with how many arguments it has at least. deploy/redis-acl.txt lists the same commands.
@@ -47,3 +47,7 @@ pub const REDIS: &[RequiredCommand] = &[
     ("SUBSCRIBE", 1),
     ("UNSUBSCRIBE", 1),
 ];
+
+// Former names, kept for compatibility. Do not use them in new code.
+#[doc(hidden)]
+pub use self::{OPTIMISTIC_COMMAND as TO_WATCH, OPTIONAL_COMMANDS as REDIS_WISHES};
