@@ -38,7 +38,7 @@ pub enum LinkMode {
 pub struct Proxy {
     /// The address on which the proxy listens.
     pub address: SocketAddr,
-    passes: watch::Sender<LinkMode>,
+    mode: watch::Sender<LinkMode>,
     target: watch::Sender<SocketAddr>,
     _task: AbortOnDropHandle<()>,
 }
@@ -48,14 +48,14 @@ impl Proxy {
     pub async fn open(target: SocketAddr) -> io::Result<Self> {
         let listener = TcpListener::bind("127.0.0.1:0").await?;
         let address = listener.local_addr()?;
-        let (passes, modes) = watch::channel(LinkMode::All);
+        let (mode, modes) = watch::channel(LinkMode::All);
         let (target, targets) = watch::channel(target);
         let task = AbortOnDropHandle::new(tokio::spawn(async move {
             while let Ok((client, _)) = listener.accept().await {
                 tokio::spawn(proxy_connection(client, *targets.borrow(), modes.clone()));
             }
         }));
-        Ok(Self { address, passes, target, _task: task })
+        Ok(Self { address, mode, target, _task: task })
     }
 
     /// The URL of a server, through this proxy.
@@ -65,7 +65,7 @@ impl Proxy {
 
     /// Whether a client is connected. Each connection subscribes to the mode, as does the proxy.
     pub fn is_used(&self) -> bool {
-        self.passes.receiver_count() > 1
+        self.mode.receiver_count() > 1
     }
 
     /// Routes new connections to another server. Existing ones are unaffected.
@@ -73,8 +73,8 @@ impl Proxy {
         self.target.send_replace(target);
     }
 
-    pub fn set_mode(&self, passes: LinkMode) {
-        self.passes.send_replace(passes);
+    pub fn set_mode(&self, mode: LinkMode) {
+        self.mode.send_replace(mode);
     }
 }
 
@@ -84,7 +84,7 @@ async fn proxy_connection(
     target: SocketAddr,
     mut modes: watch::Receiver<LinkMode>,
 ) {
-    if modes.wait_for(|passes| *passes != LinkMode::Nothing).await.is_err() {
+    if modes.wait_for(|mode| *mode != LinkMode::Nothing).await.is_err() {
         return;
     }
     let Ok(server) = TcpStream::connect(target).await else { return };
@@ -95,9 +95,9 @@ async fn proxy_connection(
     let (from_server, to_server) = server.into_split();
     let requests = modes.clone();
     let replies = modes;
-    let forwards_requests = |passes: &LinkMode| *passes != LinkMode::Nothing;
+    let forwards_requests = |mode: &LinkMode| *mode != LinkMode::Nothing;
     let forwards_replies =
-        |passes: &LinkMode| !matches!(passes, LinkMode::Nothing | LinkMode::Requests);
+        |mode: &LinkMode| !matches!(mode, LinkMode::Nothing | LinkMode::Requests);
     tokio::select! {
         () = copy_gated(from_client, to_server, requests, forwards_requests) => {}
         () = copy_gated(from_server, to_client, replies, forwards_replies) => {}
@@ -108,12 +108,12 @@ async fn copy_gated(
     mut from: OwnedReadHalf,
     mut to: OwnedWriteHalf,
     mut modes: watch::Receiver<LinkMode>,
-    passes: impl Fn(&LinkMode) -> bool,
+    forwards: impl Fn(&LinkMode) -> bool,
 ) {
     let mut chunk = vec![0; 16 * 1024];
     while let Ok(length @ 1..) = from.read(&mut chunk).await {
-        if !passes(&modes.borrow()) {
-            let is_open = modes.wait_for(&passes).await.is_ok();
+        if !forwards(&modes.borrow()) {
+            let is_open = modes.wait_for(&forwards).await.is_ok();
             // An error means that the sender has reset the connection in the meantime.
             if !is_open || !matches!(from.as_ref().take_error(), Ok(None)) {
                 return;
