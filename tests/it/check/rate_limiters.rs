@@ -107,3 +107,10 @@ fn an_invalid_rate_names_what_is_valid() {
     let source = text(&binary::run(&["check", "--example=node", "--rate=7/1500ms"]).stdout);
     assert!(source.contains("LIMIT = 7;") && source.contains("WINDOW_MS = 1500;"), "{source}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_a_client_timeout_is_no_rejection() {
+    let (code, report) = check("limiter_times_out").await;
+    assert!(code == 2 && report.to_string().contains("raise the timeout"), "{report:#}");
+}

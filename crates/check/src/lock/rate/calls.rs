@@ -224,7 +224,7 @@ impl Calls<'_> {
     /// When each call was decided.
     ///
     /// # Errors
-    /// A worker was admitted because its client gave up on a command that was held.
+    /// A call was decided because its client gave up on a command that was held.
     pub fn decisions(&self) -> Measured<Vec<Decision>> {
         let uses_client_clock = self.uses_client_clock();
         let decision = |call: &Rc<Call>| {
@@ -232,17 +232,20 @@ impl Calls<'_> {
             if let Some(violation) = history.violation {
                 return inconclusive(violation);
             }
+            let is_killed = history.notes.iter().any(|(_, letter, _)| *letter == 'K');
+            let decided = history.called_read.or(history.exited).filter(|_| !is_killed);
             let has_timed_out = |step: &Step| {
-                history.called_read.is_some_and(|at| {
+                decided.is_some_and(|at| {
                     step.arrived + TIMEOUT_MIN < at
                         && (step.reply.is_none() || at < step.finished())
                 })
             };
             if !history.holds_calls && history.steps.iter().any(has_timed_out) {
-                return inconclusive(
-                    "a call was admitted while Locklab held its command. Await the limiter's \
-                     reply, and raise the timeout of its Redis client",
-                );
+                let result = if history.called_read.is_some() { "admitted" } else { "rejected" };
+                return inconclusive(format!(
+                    "a call was {result} while Locklab held its command. Await the limiter's \
+                     reply, and raise the timeout of its Redis client"
+                ));
             }
             let sent = call.released.get().or(history.steps.first().map(|step| step.arrived));
             let since = match sent.filter(|_| !uses_client_clock) {
