@@ -648,7 +648,8 @@ def token_bucket(flaw: str = "") -> None:
 
 
 def aligned_window(flaw: str = "") -> None:
-    key = f"calls:{int(time.time() * 1000) // TTL_MS}"
+    window = int(time.time() * 1000) // TTL_MS
+    key = f"rate-limit-{window:x}" if flaw == "opaque_key" else f"calls:{window}"
     if flaw == "checks_first":
         is_admitted = int(redis("GET", key) or 0) < LIMIT
         redis("INCR", key)

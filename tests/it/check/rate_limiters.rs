@@ -62,6 +62,7 @@ correct! {
     a_token_bucket_passes: "token_bucket", 3..=5, "a burst of 3 at once";
     exhaustive_a_fixed_window_passes: "fixed_window", 4..=6, "a burst of 3 at once";
     exhaustive_an_aligned_window_passes: "aligned_window", 4..=6, "a burst of 3 at once";
+    exhaustive_an_opaque_key_passes: "aligned_window opaque_key", 4..=6, "a burst of 3 at once";
     exhaustive_a_sliding_log_passes: "sliding_log", 3..=3, "up to 3 within 4 s";
     exhaustive_counting_rejections_is_a_warning: "sliding_log counts_rejections", 3..=3, "retrying";
     exhaustive_failing_open_is_a_warning: "limiter_fails_open", 4..=6, "It fails open";

@@ -1,7 +1,11 @@
 //! The calls of one schedule: starts workers, lets their commands through in a chosen order, and
 //! tells when each was decided.
 
-use std::{cell::Cell, collections::BTreeMap, rc::Rc};
+use std::{
+    cell::Cell,
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+};
 
 use tokio::{
     sync::Mutex,
@@ -204,15 +208,20 @@ impl Calls<'_> {
     }
 
     /// Whether the workers' own clocks may matter: a command has a time, or differs between calls in
-    /// more than a random token.
+    /// more than a random token. A key's name is none, because it may encode the window.
     pub fn uses_client_clock(&self) -> bool {
+        let histories = self.case.histories();
+        let steps = || histories.iter().flat_map(|it| &it.steps);
+        let names: BTreeSet<_> =
+            steps().flat_map(Step::effects).map(|((_, name), _)| name).collect();
         let is_token = |word: &&[u8]| {
             word.len() >= 12
                 && word.iter().any(u8::is_ascii_alphabetic)
                 && word.iter().any(u8::is_ascii_digit)
+                && !names.iter().any(|name| name.windows(word.len()).any(|it| it == *word))
         };
         let mut seen = BTreeMap::new();
-        self.case.histories().iter().flat_map(|it| &it.steps).any(|step| {
+        steps().any(|step| {
             let text = step.arguments.join(&b' ');
             let words = text.split(|it| !it.is_ascii_alphanumeric() && *it != b'-');
             let words: Vec<Vec<u8>> =
