@@ -102,6 +102,12 @@ impl Rate {
         spans.filter(|(since, until)| since <= until).map(burst).collect()
     }
 
+    /// Whether every correct limiter must reject some of these calls.
+    pub(crate) fn is_exceeded_by(self, calls: &[Decision]) -> bool {
+        let all: Vec<_> = calls.iter().map(|it| Decision { is_admitted: true, ..*it }).collect();
+        self.bursts(&all, Clock::default()).iter().any(|it| it.admitted > it.allowed)
+    }
+
     /// The most calls that a token bucket, and that any correct limiter, admits in this span.
     fn allowance(self, since: f64, until: f64, all: &[Decision], clock: Clock) -> (usize, usize) {
         let earlier = all.iter().filter(|it| it.since < since);
@@ -221,5 +227,15 @@ mod tests {
         for text in ["3", "0/2s", "11/2s", "3/2", "3/1h", "/2s", "3/"] {
             assert!(Rate::parse(text).unwrap_err().contains("such as 3/2s"), "{text}");
         }
+    }
+
+    #[test]
+    fn only_calls_that_are_fast_enough_exceed_the_rate() {
+        let calls = |gap: f64| -> Vec<Decision> {
+            let times = (0..20).map(|number| 1_000.0 + gap * f64::from(number));
+            times.map(|at| Decision { since: at, until: at, is_admitted: false }).collect()
+        };
+        let rate = Rate::parse("3/2s").unwrap();
+        assert!(rate.is_exceeded_by(&calls(0.33)) && !rate.is_exceeded_by(&calls(0.7)));
     }
 }

@@ -284,11 +284,11 @@ impl Run<'_> {
             self.calls.start().await?;
         }
         let began = Instant::now();
-        let mut next = began;
-        while began.elapsed() < self.windows(OVERLOAD) {
-            time::sleep_until(next).await;
+        let gap = self.rate.window / (2 * u32::from(self.rate.calls));
+        // Calls that start late catch up, so none is left out.
+        for number in 0..=self.windows(OVERLOAD).div_duration_f64(gap).ceil() as u32 {
+            time::sleep_until(began + gap * number).await;
             self.calls.start().await?;
-            next += self.rate.window / (2 * u32::from(self.rate.calls));
         }
         self.calls.finish(&self.calls.all).await?;
         let admitted = self.calls.all.iter().filter_map(|call| call.admitted()).max();
@@ -479,7 +479,8 @@ impl Run<'_> {
             is_non_monotonic: matches!(schedule, Schedule::Overtaken(_) | Schedule::Simultaneous)
                 && self.calls.uses_client_clock(),
         };
-        let bursts = self.rate.bursts(&self.calls.decisions()?, clock);
+        let decisions = self.calls.decisions()?;
+        let bursts = self.rate.bursts(&decisions, clock);
         let most = |length: Duration| {
             let within = bursts.iter().filter(|it| it.span < length.as_secs_f64());
             within.map(|it| it.admitted).max().unwrap_or_default()
@@ -495,6 +496,11 @@ impl Run<'_> {
         {
             observed.mistake = Some(self.excess(schedule, burst, workers).await?);
             return Ok(observed);
+        }
+        if schedule == Schedule::Overload && !self.rate.is_exceeded_by(&decisions) {
+            return inconclusive(
+                "the workers started too slowly to exceed the rate. Use a longer window",
+            );
         }
         // The end of a window, or a refill, may have hidden a mistake.
         let is_one_burst = |it: &&Burst| it.span < self.windows(0.5).as_secs_f64();
