@@ -683,6 +683,12 @@ def limiter_times_out() -> None:
         aligned_window("checks_first")
 
 
+def slow_limiter_without_ttl() -> None:
+    if int(redis("INCR", "calls")) <= LIMIT:
+        time.sleep(1.5)
+        work()
+
+
 def limiter_fails_open() -> None:
     try:
         fixed_window()

@@ -40,6 +40,7 @@ planted! {
     exhaustive_a_refill_that_rounds_down: "token_bucket rounds_down", "window", "the remainder";
     exhaustive_a_window_that_never_ends: "fixed_window always_sets_ttl", "recovery", "only when";
     exhaustive_a_key_without_a_ttl: "fixed_window no_ttl", "recovery", "Its key has no TTL";
+    exhaustive_a_slow_call_is_no_recovery: "slow_limiter_without_ttl", "recovery", "has no TTL";
     exhaustive_a_ttl_in_the_wrong_unit: "fixed_window long", "recovery", "EXPIRE takes seconds";
     exhaustive_a_check_before_the_count: "aligned_window checks_first", "race", "in one Lua script";
     exhaustive_an_expiry_between_commands: "set_then_incr", "race", "without its TTL";

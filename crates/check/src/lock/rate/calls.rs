@@ -57,6 +57,16 @@ impl Call {
         self.worker.get(|it| it.called_read)
     }
 
+    /// Its admission, if it asked for that after `since`. A slow call may reach `/read` long after
+    /// the limiter's reply.
+    pub fn admitted_after(&self, since: Instant) -> Option<Instant> {
+        self.worker.get(|it| {
+            let has_asked =
+                |at: &Instant| it.steps.iter().any(|step| (since..*at).contains(&step.arrived));
+            it.called_read.filter(|at| it.started > since || has_asked(at))
+        })
+    }
+
     /// Waits until it is admitted, exits or sleeps, or `is_ready`.
     async fn settle(&self, is_ready: impl Fn(&History) -> bool) -> Measured<()> {
         let worker = &self.worker;

@@ -377,8 +377,8 @@ impl Run<'_> {
                 let is_decided = |it: &History| it.called_read.is_some() || it.exited.is_some();
                 call.worker.within(self.calls.case.args.patience, is_decided).await?;
             }
-            let admitted = self.calls.all.iter().filter_map(|call| call.admitted());
-            if let Some(at) = admitted.filter(|at| *at > began).min() {
+            let admitted = self.calls.all.iter().filter_map(|call| call.admitted_after(began));
+            if let Some(at) = admitted.min() {
                 return Ok(Observation {
                     recovered_after: Some(at - began),
                     ..Observation::default()
