@@ -1,5 +1,6 @@
 # A tag such as v0.2.0 publishes the image, the binaries, the wheels, the npm package and every crate, once all tests
-# have passed. PyPI and npm must trust this workflow as a publisher.
+# have passed. PyPI and npm must trust this workflow as a publisher. npm can do so only for a package that exists, so
+# publish an earlier version, such as 0.0.1, by hand first.
 #
 # Trusted publishing cannot create a crate. A release with a new crate needs an API token as the secret
 # CARGO_REGISTRY_TOKEN of the environment `release`. Afterwards, set up trusted publishing and delete the secret.
@@ -25,6 +26,8 @@ jobs:
       - run: scripts/publish-crates --check "$GITHUB_REF_NAME"
         env:
           CARGO_REGISTRY_TOKEN: ${{ secrets.CARGO_REGISTRY_TOKEN }}
+      - name: The npm package exists
+        run: npm view locklab name
 
   image:
     needs: [test, check]
@@ -124,7 +127,7 @@ jobs:
       - run: packaging/pack-npm && mkdir dist && mv target/packages/*.whl dist
       - uses: pypa/gh-action-pypi-publish@release/v1
         with: {skip-existing: true}
-      - run: npm publish ./target/packages/*.tgz
+      - run: '[ -n "$(npm view "locklab@${GITHUB_REF_NAME#v}" version)" ] || npm publish ./target/packages/*.tgz'
 
   publish:
     needs: [check, image, programs, publish-packages]
