@@ -676,11 +676,11 @@ def set_then_incr() -> None:
 
 def limiter_times_out() -> None:
     global TIMEOUT_SECONDS
-    TIMEOUT_SECONDS = 0.1
+    TIMEOUT_SECONDS = 0.5
     # The first calls of a burst are held until the last has started.
-    time.sleep(int(TOKEN, 16) % 100 / 50)
+    time.sleep(int(TOKEN, 16) % 100 / 40)
     with contextlib.suppress(TimeoutError):
-        aligned_window("checks_first")
+        fixed_window()
 
 
 def slow_limiter_without_ttl() -> None:
