@@ -76,7 +76,8 @@ pub(crate) async fn confirm(
     }
     // The first run had ended before its last job, which the replays waited for.
     let was_pending = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
-    Ok(if was_pending { Confirmation::Cleared } else { Confirmation::Unrepeated(worst.clone()) })
+    let is_cleared = was_pending || baseline.judge.is_in_uncompared_cells(worst);
+    Ok(if is_cleared { Confirmation::Cleared } else { Confirmation::Unrepeated(worst.clone()) })
 }
 
 /// Repeats the orders that could match, so that the serial runs enclose the suspect in time, and a

@@ -121,6 +121,20 @@ impl Judge {
             || self.references.iter().any(|it| it.pattern.has_random_key())
     }
 
+    /// Whether a harm is only in cells that vary by chance. Their serial values may share a part by
+    /// accident, as compressed sessions do.
+    pub(crate) fn is_in_uncompared_cells(&self, harm: &Harm) -> bool {
+        let references = self.references.iter().filter(|it| it.plan == harm.nearest);
+        let uncompared: Vec<_> = references.flat_map(|it| it.pattern.uncompared()).collect();
+        let is_uncompared = |difference: &Difference| match &difference.kind {
+            DifferenceKind::Changed { cells } => {
+                cells.iter().all(|cell| uncompared.iter().any(|it| it.is(difference, cell)))
+            }
+            _ => false,
+        };
+        !harm.differences.is_empty() && harm.differences.iter().all(is_uncompared)
+    }
+
     /// The references with the same successes. A serial run with one operation allows the other one
     /// to abort, as in optimistic locking, or to skip its turn.
     fn peers<'a>(&'a self, outcome: &'a Outcome) -> impl Iterator<Item = &'a Reference> {

@@ -8,6 +8,7 @@ use serde_json::Value;
 
 use crate::app::comparison::{
     clock::Clock,
+    difference::{Cell, Difference},
     record::{Effect, Record, Source, text},
     shape::{Learner, Matcher, Shape},
     tokens,
@@ -50,6 +51,22 @@ pub(crate) struct Uncompared {
     pub column: String,
     /// The key of a seeded row that had a value there.
     pub row: Option<String>,
+}
+
+impl Uncompared {
+    /// Whether it is this cell as a whole, and not a member of its JSON.
+    pub(crate) fn is(&self, difference: &Difference, cell: &Cell) -> bool {
+        let is_same_row = |key: &String| {
+            let has = |(name, value): &(String, String)| {
+                key.split(", ").any(|it| it == format!("{name}={value}"))
+            };
+            difference.row.iter().all(has)
+        };
+        self.table == difference.name
+            && self.column == cell.column
+            && cell.path.is_empty()
+            && self.row.as_ref().is_none_or(is_same_row)
+    }
 }
 
 impl Pattern {

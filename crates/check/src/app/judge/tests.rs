@@ -162,3 +162,22 @@ fn another_outcome_of_one_order_is_chance() {
     assert!(judge.add(&Plan::serial(&[A, B]), &sales(&[A, B])) && judge.depends_on_chance());
     assert_eq!(verdicts(&judge, &sales(&[A, B])), []);
 }
+
+#[test]
+fn an_accidental_prefix_is_in_an_uncompared_cell_but_another_column_is_not() {
+    let run = |data: &str, state: &str| {
+        let fields =
+            [("data", data), ("state", state)].map(|(name, it)| (name.to_owned(), json!(it)));
+        with(
+            sales(&[A, B]),
+            &[Record::new(Source::Table, "sessions", fields.into_iter().collect())],
+        )
+    };
+    let mut judge = Judge::default();
+    for data in ["eJx-ab", "eJx-cd"] {
+        judge.add(&Plan::serial(&[A, B]), &run(data, "paid"));
+    }
+    let is_uncompared = |outcome| judge.is_in_uncompared_cells(&judge.judge(&outcome)[0]);
+    assert!(is_uncompared(run("eJy-ef", "paid")));
+    assert!(!is_uncompared(run("eJy-ef", "open")));
+}
