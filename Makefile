@@ -177,6 +177,8 @@ test-all: install-test-all test test-slow ## run `make test` and `make test-slow
 test-slow: install-test-all ## run the slow tests
 	cargo test --quiet --locked --workspace --test it -- --ignored --skip exhaustive_
 
+# The longest suite takes 50 minutes on 2 cores.
+test-exhaustive: export TEST_DEADLINE := 90m
 test-exhaustive: install-test-all install-examples ## run the daily tests: more seeds, libraries and variants
 	cargo test --quiet --locked --workspace --tests --no-fail-fast -- --ignored exhaustive_
 

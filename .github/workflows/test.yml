@@ -49,7 +49,7 @@ jobs:
       matrix:
         stage: [test-exhaustive, test-nemesis, test-current, compose-check, lint-features, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     container: *debian
     steps:
       - *checkout
