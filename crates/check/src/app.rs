@@ -13,35 +13,15 @@
 //! - A fix is called verified only after a search with it.
 //! - No operation runs until the setup has used the test database.
 
-mod actors;
-mod background;
-mod baseline;
-mod cast;
-mod comparison;
-mod confirmation;
-mod context;
-mod database;
 mod diagnosis;
-mod dialect;
-mod isolation;
 mod judge;
-mod observation;
-mod outcome;
-mod pairs;
-mod prerequisites;
 mod project;
 mod proxy;
-mod repeatability;
-mod replay;
 mod report;
-mod results;
 mod run;
-mod runner;
 mod search;
-mod stack_trace;
+mod statement;
 mod testbed;
-mod traffic;
-mod verdict;
 
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 use tokio::task::JoinSet;
@@ -49,18 +29,20 @@ use tokio_util::sync::CancellationToken;
 
 #[doc(hidden)]
 pub use self::proxy::fuzzing;
-use self::{
-    context::Context,
-    database::external::ExternalServer,
-    isolation::{Isolation, failure::Failure},
-    pairs::Check,
-};
 pub use self::{
     project::{
         args::CheckAppArgs, example::write_example, init::write_project_file, settings::Project,
     },
     report::document::AppReport,
     testbed::environment::dotenv_warning,
+};
+use self::{
+    search::pairs::Check,
+    testbed::{
+        context::Context,
+        database::external::ExternalServer,
+        isolation::{self, Isolation, failure::Failure},
+    },
 };
 use crate::engine::{
     inconclusive::{Inconclusive, Measured, unless_stopped},

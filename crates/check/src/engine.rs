@@ -1,10 +1,8 @@
-//! What both checkers run on: the scheduler, the explorer, the user's processes, and the Redis
-//! protocol. It knows nothing about locks or databases.
+//! What both checkers run on: the scheduler, the user's processes, and the Redis protocol. It knows
+//! nothing about locks or databases.
 
 pub(crate) mod calendar;
-pub(crate) mod explorer;
 pub(crate) mod flags;
-pub(crate) mod footprint;
 pub(crate) mod inconclusive;
 pub(crate) mod process_group;
 pub(crate) mod redis_command;

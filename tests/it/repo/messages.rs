@@ -30,7 +30,7 @@ const FOREIGN: &[(&str, &str)] = &[
     ("crates/check/src/app/testbed/failure_probe.rs", "--fail"),
     ("crates/check/src/app/testbed/commands.rs", "--skip-ssl"),
     ("crates/check/src/app/project/init.rs", "--"),
-    ("crates/check/src/app/database/mysql.rs", "--"),
+    ("crates/check/src/app/testbed/database/mysql.rs", "--"),
     ("help of check-app", "/"),
     // CSS, a unit, and parts of paths.
     ("crates/check/src/app/report/html.rs", "--actors:"),

@@ -3,6 +3,7 @@
 pub(crate) mod args;
 pub(crate) mod example;
 mod file;
+pub(crate) mod ignore;
 pub(crate) mod init;
 pub(crate) mod operation;
 pub(crate) mod server_url;

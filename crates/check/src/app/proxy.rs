@@ -2,13 +2,16 @@
 //! services. Each protocol has its own file.
 
 pub mod fuzzing;
+pub(crate) mod gate;
 pub(crate) mod http;
+pub(crate) mod idle_log;
 mod mysql;
 mod mysql_packets;
 mod peer;
 mod postgres;
 mod postgres_messages;
 mod redis;
+mod session;
 mod smtp;
 pub(crate) mod stub;
 
@@ -25,9 +28,9 @@ use tokio::{
 use self::{peer::Peer, stub::StubReply};
 use crate::{
     app::{
-        dialect::Dialect,
-        prerequisites::{self, Package},
-        traffic::{gate::Gate, session::Session},
+        proxy::{gate::Gate, session::Session},
+        statement::dialect::Dialect,
+        testbed::prerequisites::{self, Package},
     },
     engine::{inconclusive::Measured, resp::Closed},
 };

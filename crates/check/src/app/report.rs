@@ -1,13 +1,13 @@
 //! The report: typed content, which is built once from the results, and its renderings.
 
 mod advice;
-mod cases;
+mod ci_cases;
 mod content;
 pub(crate) mod document;
-mod harm;
+mod finding_title;
 mod html;
-mod parts;
+mod json_parts;
 mod scope;
 mod summary;
-mod text;
+mod terminal;
 mod transcript;

@@ -3,21 +3,26 @@
 use std::collections::BTreeSet;
 
 use crate::app::{
-    actors::Event,
-    comparison::{difference::DifferenceKind, ignore::Ignored, record::Source},
-    database::table,
     diagnosis::{
-        deadlock,
-        history::History,
-        locks, stale_read,
+        deadlock, locks, stale_read,
+        timeline::Timeline,
         vocabulary::{Anomaly, Explanation},
     },
-    judge::Harm,
-    observation::is_void_write,
-    replay::{A, B, WORKER},
-    run::Run,
-    traffic::{gate::Step, statement::Kind},
-    verdict::Verdict,
+    judge::{
+        comparison::{difference::DifferenceKind, record::Source},
+        observation::is_void_write,
+        rules::Harm,
+        verdict::Verdict,
+    },
+    project::ignore::Ignored,
+    proxy::gate::Step,
+    run::{
+        actors::Event,
+        history::Run,
+        replay_flag::{A, B, WORKER},
+    },
+    statement::parsed::Kind,
+    testbed::database::table,
 };
 
 /// Without an anomaly, the most steps of each actor that are shown.
@@ -33,7 +38,7 @@ pub(crate) struct Diagnosis {
 
 /// `serial` begins with the runs in which A and B go first.
 pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored) -> Diagnosis {
-    let history = History::new(run);
+    let timeline = Timeline::new(run);
     let is_ignored = |step: &Step| {
         let tables = &step.statement.tables;
         !tables.is_empty() && tables.iter().all(|it| ignored.has_word(it))
@@ -41,94 +46,98 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored
     let named =
         harm.differences.iter().filter(|it| !matches!(it.source, Source::Reply | Source::Redis));
     let mut harmed: BTreeSet<String> = named.map(|it| table::word(&it.name)).collect();
-    let failed = history.all().filter(|it| history[*it].reply.conflict().is_some());
-    harmed.extend(failed.filter_map(|it| history[it].statement.target.clone()));
+    let failed = timeline.all().filter(|it| timeline[*it].reply.conflict().is_some());
+    harmed.extend(failed.filter_map(|it| timeline[it].statement.target.clone()));
     let stale_read = || {
-        let stale = stale_read::find(&history, &harmed, serial, &is_ignored)?;
-        locks::explain(&history, stale).or_else(|| {
-            Some(locks::note_different_keys(&history, stale, stale_read::explain(&history, stale)?))
+        let stale = stale_read::find(&timeline, &harmed, serial, &is_ignored)?;
+        locks::explain(&timeline, stale).or_else(|| {
+            Some(locks::note_different_keys(
+                &timeline,
+                stale,
+                stale_read::explain(&timeline, stale)?,
+            ))
         })
     };
     let has_extra_rows =
         harm.differences.iter().any(|it| matches!(it.kind, DifferenceKind::Extra { .. }));
     let explanation = match harm.verdict {
-        Verdict::Retry | Verdict::Repeat => retry(&history, harm),
+        Verdict::Retry | Verdict::Repeat => retry(&timeline, harm),
         _ if run.plan.pauses.is_empty() => None,
-        Verdict::Deadlock => deadlock::explain(&history),
-        Verdict::LeaseExpired => expired_lock(&history, stale_read()),
-        Verdict::Cache => stale_cache(&history).or_else(stale_read),
+        Verdict::Deadlock => deadlock::explain(&timeline),
+        Verdict::LeaseExpired => expired_lock(&timeline, stale_read()),
+        Verdict::Cache => stale_cache(&timeline).or_else(stale_read),
         Verdict::Leftover => {
-            job_before_commit(&history).or_else(|| partial_commit(&history, &harmed))
+            job_before_commit(&timeline).or_else(|| partial_commit(&timeline, &harmed))
         }
-        _ => job_before_commit(&history)
+        _ => job_before_commit(&timeline)
             .or_else(|| {
-                deadlock::missing_retry(&history).filter(|_| harm.verdict == Verdict::Error)
+                deadlock::missing_retry(&timeline).filter(|_| harm.verdict == Verdict::Error)
             })
-            .or_else(|| locks::ignored_refusal(&history))
-            .or_else(|| locks::ignored_empty_lock(&history, serial))
-            .or_else(|| ignored_row_count(&history, serial, &is_ignored))
-            .or_else(|| read_back(&history, harm, serial))
+            .or_else(|| locks::ignored_refusal(&timeline))
+            .or_else(|| locks::ignored_empty_lock(&timeline, serial))
+            .or_else(|| ignored_row_count(&timeline, serial, &is_ignored))
+            .or_else(|| read_back(&timeline, harm, serial))
             .or_else(stale_read)
-            .or_else(|| locks::merged_replacements(&history).filter(|_| has_extra_rows)),
+            .or_else(|| locks::merged_replacements(&timeline).filter(|_| has_extra_rows)),
     };
     let (culprits, mut steps) = match &explanation {
         Some(it) => (it.culprits.clone(), it.culprits.iter().chain(&it.context).copied().collect()),
-        None => unexplained(&history, &harmed, &is_ignored),
+        None => unexplained(&timeline, &harmed, &is_ignored),
     };
     let is_notable =
-        |it: &usize| history[*it].reply.conflict().is_some() || history[*it].tampering.is_some();
-    steps.extend(history.all().filter(is_notable).take(SHOWN_MAX));
-    let ends: Vec<usize> = steps.iter().filter_map(|it| history.end_of(*it)).collect();
+        |it: &usize| timeline[*it].reply.conflict().is_some() || timeline[*it].tampering.is_some();
+    steps.extend(timeline.all().filter(is_notable).take(SHOWN_MAX));
+    let ends: Vec<usize> = steps.iter().filter_map(|it| timeline.end_of(*it)).collect();
     steps.extend(ends);
     Diagnosis { explanation, culprits, steps }
 }
 
 /// The steps around the pause, and those that use the tables that differ.
 fn unexplained(
-    history: &History<'_>,
+    timeline: &Timeline<'_>,
     harmed: &BTreeSet<String>,
     is_ignored: &dyn Fn(&Step) -> bool,
 ) -> (Vec<usize>, BTreeSet<usize>) {
-    let paused = history.paused();
-    let opener = paused.and_then(|it| history.before(it).rfind(|it| !is_ignored(&history[*it])));
+    let paused = timeline.paused();
+    let opener = paused.and_then(|it| timeline.before(it).rfind(|it| !is_ignored(&timeline[*it])));
     let mut steps: BTreeSet<usize> = opener.into_iter().chain(paused).collect();
     let is_harmed = |it: &usize| {
-        let statement = &history[*it].statement;
-        let has_waited = history.run.events.contains(&Event::Waited(*it));
+        let statement = &timeline[*it].statement;
+        let has_waited = timeline.run.events.contains(&Event::Waited(*it));
         let is_related = harmed.is_empty()
             || !statement.tables.is_disjoint(harmed)
             || statement.kind == Kind::Call;
-        has_waited || statement.may_change() && is_related && !is_ignored(&history[*it])
+        has_waited || statement.may_change() && is_related && !is_ignored(&timeline[*it])
     };
-    let slots: BTreeSet<usize> = history.all().map(|it| history[it].slot).collect();
+    let slots: BTreeSet<usize> = timeline.all().map(|it| timeline[it].slot).collect();
     steps.extend(
-        slots.into_iter().flat_map(|slot| history.of(slot).filter(is_harmed).take(SHOWN_MAX)),
+        slots.into_iter().flat_map(|slot| timeline.of(slot).filter(is_harmed).take(SHOWN_MAX)),
     );
-    let failed = history.all().find(|it| history[*it].reply.conflict().is_some());
+    let failed = timeline.all().find(|it| timeline[*it].reply.conflict().is_some());
     let culprits = opener
         .into_iter()
         .chain(failed.or(paused))
-        .filter(|it| history[*it].statement.kind != Kind::End);
+        .filter(|it| timeline[*it].statement.kind != Kind::End);
     (culprits.collect(), steps)
 }
 
-fn job_before_commit(history: &History<'_>) -> Option<Explanation> {
-    let is_job = |it: &usize| history[*it].slot >= WORKER && !history[*it].is_poll;
-    history.all().filter(is_job).filter(|it| history[*it].statement.kind < Kind::Redis).find_map(|job| {
+fn job_before_commit(timeline: &Timeline<'_>) -> Option<Explanation> {
+    let is_job = |it: &usize| timeline[*it].slot >= WORKER && !timeline[*it].is_poll;
+    timeline.all().filter(is_job).filter(|it| timeline[*it].statement.kind < Kind::Redis).find_map(|job| {
         let is_uncommitted = |it: &usize| {
-            let step = &history[*it];
+            let step = &timeline[*it];
             step.slot < WORKER
                 && step.has_effect()
-                && step.statement.target.as_ref().is_some_and(|it| history[job].statement.tables.contains(it))
-                && history.time(*it) < history.time(job)
-                && history.visible_at(*it).is_some_and(|at| at > history.time(job))
+                && step.statement.target.as_ref().is_some_and(|it| timeline[job].statement.tables.contains(it))
+                && timeline.time(*it) < timeline.time(job)
+                && timeline.visible_at(*it).is_some_and(|at| at > timeline.time(job))
         };
-        let write = history.all().find(is_uncommitted)?;
-        let is_enqueue = |it: &usize| history[*it].statement.kind == Kind::Redis && history[*it].statement.may_change();
-        let enqueue = history.of(history[write].slot).filter(is_enqueue).rfind(|it| history.time(*it) < history.time(job))?;
+        let write = timeline.all().find(is_uncommitted)?;
+        let is_enqueue = |it: &usize| timeline[*it].statement.kind == Kind::Redis && timeline[*it].statement.may_change();
+        let enqueue = timeline.of(timeline[write].slot).filter(is_enqueue).rfind(|it| timeline.time(*it) < timeline.time(job))?;
         // The job must be this operation's: the first that a worker began after the enqueue.
-        let is_own = history.before(job).filter(is_job).all(|it| history.time(it) > history.time(enqueue));
-        let cause = format!("{} enqueued the job before its commit, so the worker could not see its write.", history.actor(write));
+        let is_own = timeline.before(job).filter(is_job).all(|it| timeline.time(it) > timeline.time(enqueue));
+        let cause = format!("{} enqueued the job before its commit, so the worker could not see its write.", timeline.actor(write));
         let advice = "Enqueue the job after the commit, as with Django's `on_commit`, Rails' `after_commit` or Laravel's `afterCommit`.";
         is_own.then(|| Explanation::new(Anomaly::JobBeforeCommit, cause, advice).at(&[enqueue, job]).beside([write]))
     })
@@ -136,12 +145,12 @@ fn job_before_commit(history: &History<'_>) -> Option<Explanation> {
 
 /// A guarded write that matched no row, after which the operation reported success.
 fn ignored_row_count(
-    history: &History<'_>,
+    timeline: &Timeline<'_>,
     serial: &[Run],
     is_ignored: &dyn Fn(&Step) -> bool,
 ) -> Option<Explanation> {
     let is_void = |it: &usize| {
-        let step = &history[*it];
+        let step = &timeline[*it];
         let is_same = |other: &Step| other.statement.label() == step.statement.label();
         let usually_writes = serial.get(step.slot).is_some_and(|run| {
             let mut same = run.steps_of(step.slot).filter(|it| is_same(it)).peekable();
@@ -154,42 +163,42 @@ fn ignored_row_count(
             && !is_ignored(step)
             && usually_writes
             && !is_expected
-            && history.run.outcome.succeeded.contains(&step.slot)
-            && !history.after(*it).any(|later| {
-                history[later].statement.target == step.statement.target
-                    && history[later].has_effect()
+            && timeline.run.outcome.succeeded.contains(&step.slot)
+            && !timeline.after(*it).any(|later| {
+                timeline[later].statement.target == step.statement.target
+                    && timeline[later].has_effect()
             })
     };
-    let void = history.all().find(is_void)?;
-    let next = history.after(void).find(|it| history.is_lasting_work(*it));
+    let void = timeline.all().find(is_void)?;
+    let next = timeline.after(void).find(|it| timeline.is_lasting_work(*it));
     Some(
         Explanation::new(
             Anomaly::UncheckedResult,
-            format!("{}'s write changed no row, because the other one came first, but it went on and succeeded.", history.actor(void)),
+            format!("{}'s write changed no row, because the other one came first, but it went on and succeeded.", timeline.actor(void)),
             "Check the number of rows that the write changed, and stop or retry if it is 0.",
         )
         .at(&[void, next.unwrap_or(void)])
-        .beside(history.twin(void)),
+        .beside(timeline.twin(void)),
     )
 }
 
 /// An operation reads its own write back, and gets the other one's.
-fn read_back(history: &History<'_>, harm: &Harm, serial: &[Run]) -> Option<Explanation> {
-    let paused = history.paused()?;
+fn read_back(timeline: &Timeline<'_>, harm: &Harm, serial: &[Run]) -> Option<Explanation> {
+    let paused = timeline.paused()?;
     let is_read = |it: &usize| {
-        history[*it].statement.kind == Kind::Read && history.time(*it) >= history.time(paused)
+        timeline[*it].statement.kind == Kind::Read && timeline.time(*it) >= timeline.time(paused)
     };
-    let read = history.of(history[paused].slot).find(is_read).filter(|it| *it == paused)?;
-    let reader = &history[read].statement;
+    let read = timeline.of(timeline[paused].slot).find(is_read).filter(|it| *it == paused)?;
+    let reader = &timeline[read].statement;
     let writes_it = |it: &usize| {
-        history[*it].has_effect()
-            && history[*it].statement.target.as_ref().is_some_and(|it| reader.tables.contains(it))
+        timeline[*it].has_effect()
+            && timeline[*it].statement.target.as_ref().is_some_and(|it| reader.tables.contains(it))
     };
-    let write = history.before(read).rfind(writes_it)?;
-    let rival = history.twin(write).filter(|it| {
-        history.time(write) < history.time(*it) && history.time(*it) < history.time(read)
+    let write = timeline.before(read).rfind(writes_it)?;
+    let rival = timeline.twin(write).filter(|it| {
+        timeline.time(write) < timeline.time(*it) && timeline.time(*it) < timeline.time(read)
     })?;
-    let twin = history.twin(read).filter(|it| history[*it].reply == history[read].reply)?;
+    let twin = timeline.twin(read).filter(|it| timeline[*it].reply == timeline[read].reply)?;
     let is_total = reader.has("count (") || reader.has("sum (");
     let is_changed =
         harm.differences.iter().any(|it| matches!(it.kind, DifferenceKind::Changed { .. }));
@@ -203,7 +212,7 @@ fn read_back(history: &History<'_>, harm: &Harm, serial: &[Run]) -> Option<Expla
     (!is_total && is_changed && usual.len() > 1).then(|| {
         Explanation::new(
             Anomaly::ReadBack,
-            format!("{} read the result of its write with a second statement, and got {}'s.", history.actor(read), history.actor(rival)),
+            format!("{} read the result of its write with a second statement, and got {}'s.", timeline.actor(read), timeline.actor(rival)),
             "Take the value from the write itself: with `RETURNING`, or in MySQL with `LAST_INSERT_ID()`.",
         )
         .at(&[write, read])
@@ -211,16 +220,16 @@ fn read_back(history: &History<'_>, harm: &Harm, serial: &[Run]) -> Option<Expla
     })
 }
 
-fn expired_lock(history: &History<'_>, race: Option<Explanation>) -> Option<Explanation> {
-    let mut grants = history
+fn expired_lock(timeline: &Timeline<'_>, race: Option<Explanation>) -> Option<Explanation> {
+    let mut grants = timeline
         .all()
-        .filter(|it| history[*it].statement.is_redis_claim() && history[*it].has_effect());
+        .filter(|it| timeline[*it].statement.is_redis_claim() && timeline[*it].has_effect());
     let first = grants.next()?;
     let race = race.map(|it| [it.culprits, it.context].concat()).unwrap_or_default();
     Some(
         Explanation::new(
             Anomaly::ExpiredLock,
-            format!("{}'s lock expired while it was paused, and the other one acquired it.", history.actor(first)),
+            format!("{}'s lock expired while it was paused, and the other one acquired it.", timeline.actor(first)),
             "A longer TTL only makes this rarer. Let the database decide: lock the row with `FOR UPDATE`, in one transaction with the write.",
         )
         .at(&[first])
@@ -230,27 +239,27 @@ fn expired_lock(history: &History<'_>, race: Option<Explanation>) -> Option<Expl
 }
 
 /// An actor caches what it read or wrote, after another one has changed it.
-fn stale_cache(history: &History<'_>) -> Option<Explanation> {
+fn stale_cache(timeline: &Timeline<'_>) -> Option<Explanation> {
     let is_set =
-        |it: &usize| history[*it].statement.kind == Kind::Redis && history[*it].has_effect();
-    history.all().filter(is_set).rev().find_map(|set| {
-        let source = history.before(set).rfind(|it| !history[*it].statement.tables.is_empty())?;
+        |it: &usize| timeline[*it].statement.kind == Kind::Redis && timeline[*it].has_effect();
+    timeline.all().filter(is_set).rev().find_map(|set| {
+        let source = timeline.before(set).rfind(|it| !timeline[*it].statement.tables.is_empty())?;
         let is_newer = |it: &usize| {
-            history[*it].has_effect()
-                && history[*it].statement.target.as_ref().is_some_and(|it| history[source].statement.tables.contains(it))
-                && history.visible_at(*it).is_some_and(|at| at > history.time(source))
+            timeline[*it].has_effect()
+                && timeline[*it].statement.target.as_ref().is_some_and(|it| timeline[source].statement.tables.contains(it))
+                && timeline.visible_at(*it).is_some_and(|at| at > timeline.time(source))
         };
-        let change = history.of_others(set).find(is_newer)?;
-        let shares_key = |it: &usize| history[*it].written_keys().any(|key| history[set].written_keys().any(|it| it == key));
-        let invalidation = history.of(history[change].slot).rfind(shares_key).filter(|it| history.time(*it) < history.time(set))?;
-        let is_early = history.visible_at(change).is_some_and(|at| at > history.time(invalidation));
+        let change = timeline.of_others(set).find(is_newer)?;
+        let shares_key = |it: &usize| timeline[*it].written_keys().any(|key| timeline[set].written_keys().any(|it| it == key));
+        let invalidation = timeline.of(timeline[change].slot).rfind(shares_key).filter(|it| timeline.time(*it) < timeline.time(set))?;
+        let is_early = timeline.visible_at(change).is_some_and(|at| at > timeline.time(invalidation));
         let (cause, advice) = match is_early {
             true => (
-                format!("{} invalidated the key before its commit, and {} cached the old value again.", history.actor(change), history.actor(set)),
+                format!("{} invalidated the key before its commit, and {} cached the old value again.", timeline.actor(change), timeline.actor(set)),
                 "Put the row's version into the key. Invalidating after the commit only narrows the window, because a slow reader can still cache the old value.",
             ),
             false => (
-                format!("{} cached its older value after {} had changed the row and the key.", history.actor(set), history.actor(change)),
+                format!("{} cached its older value after {} had changed the row and the key.", timeline.actor(set), timeline.actor(change)),
                 "Hold the row's lock from the SQL statement until the key is set, or put the row's version into the key. Otherwise, only the TTL bounds how long it is stale.",
             ),
         };
@@ -259,51 +268,51 @@ fn stale_cache(history: &History<'_>) -> Option<Explanation> {
 }
 
 /// An operation commits a write, and is refused by a later statement.
-fn partial_commit(history: &History<'_>, harmed: &BTreeSet<String>) -> Option<Explanation> {
-    let slot = [A, B].into_iter().find(|it| !history.run.outcome.succeeded.contains(it))?;
+fn partial_commit(timeline: &Timeline<'_>, harmed: &BTreeSet<String>) -> Option<Explanation> {
+    let slot = [A, B].into_iter().find(|it| !timeline.run.outcome.succeeded.contains(it))?;
     let is_harmful = |it: &usize| {
-        let statement = &history[*it].statement;
-        history.is_lasting_work(*it)
+        let statement = &timeline[*it].statement;
+        timeline.is_lasting_work(*it)
             && (statement.kind == Kind::Call || !statement.tables.is_disjoint(harmed))
     };
-    let write = history.of(slot).find(is_harmful)?;
-    let committed = history.visible_at(write)?;
-    let is_refusal = |it: &usize| is_void_write(&history[*it]) || history[*it].reply.is_error();
+    let write = timeline.of(slot).find(is_harmful)?;
+    let committed = timeline.visible_at(write)?;
+    let is_refusal = |it: &usize| is_void_write(&timeline[*it]) || timeline[*it].reply.is_error();
     let refusal =
-        history.after(write).find(|it| history.time(*it) > committed && is_refusal(it))?;
+        timeline.after(write).find(|it| timeline.time(*it) > committed && is_refusal(it))?;
     let is_unseen_request =
-        history.run.exchanges.is_empty() && history[write].session != history[refusal].session;
-    let advice = if history[write].statement.kind == Kind::Call {
+        timeline.run.exchanges.is_empty() && timeline[write].session != timeline[refusal].session;
+    let advice = if timeline[write].statement.kind == Kind::Call {
         "Make the call only after the write that can be refused, or undo it when that fails."
     } else if is_unseen_request {
         "If these are two requests, and the first may stay as a cart does, move it to --prepare. Otherwise, do both writes in one transaction."
-    } else if history[write].request != history[refusal].request {
+    } else if timeline[write].request != timeline[refusal].request {
         return None;
     } else {
         "Do both writes in one transaction, and roll it back when the operation fails."
     };
     let cause = format!(
         "{} failed after an earlier step of it had already taken effect.",
-        history.actor(write)
+        timeline.actor(write)
     );
     Some(
         Explanation::new(Anomaly::PartialCommit, cause, advice)
             .at(&[write, refusal])
-            .beside(history.twin(refusal)),
+            .beside(timeline.twin(refusal)),
     )
 }
 
-fn retry(history: &History<'_>, harm: &Harm) -> Option<Explanation> {
+fn retry(timeline: &Timeline<'_>, harm: &Harm) -> Option<Explanation> {
     let first = harm.differences.first()?;
     let is_call = matches!(first.source, Source::Call | Source::Email);
     let is_harmed = |it: &usize| {
-        let statement = &history[*it].statement;
+        let statement = &timeline[*it].statement;
         let is_target = statement.target.as_deref() == Some(&table::word(&first.name));
-        history.is_lasting(*it) && if is_call { statement.kind == Kind::Call } else { is_target }
+        timeline.is_lasting(*it) && if is_call { statement.kind == Kind::Call } else { is_target }
     };
-    let [own, repeated] = [A, B].map(|slot| history.of(slot).find(is_harmed));
+    let [own, repeated] = [A, B].map(|slot| timeline.of(slot).find(is_harmed));
     let is_extra = matches!(first.kind, DifferenceKind::Extra { .. });
-    let (anomaly, cause, advice) = match (history.run.fault, is_call) {
+    let (anomaly, cause, advice) = match (timeline.run.fault, is_call) {
         (_, true) if is_extra && first.source == Source::Call => (
             Anomaly::UnrecognizedRepeat,
             "The retry made the call again, and the service could not tell that it was a repeat.",
@@ -328,11 +337,11 @@ fn retry(history: &History<'_>, harm: &Harm) -> Option<Explanation> {
             "Commit the work and the record of it in one database transaction.",
         ),
     };
-    let committed = history.of(A).filter(|it| history.is_lasting(*it));
+    let committed = timeline.of(A).filter(|it| timeline.is_lasting(*it));
     let culprits: Vec<usize> = own.or(committed.clone().next_back()).into_iter().collect();
     let retried =
-        history.of(B).filter(|it| history[*it].statement.kind != Kind::End).take(SHOWN_MAX);
-    let has_workers = history.all().any(|it| history[it].slot >= WORKER);
+        timeline.of(B).filter(|it| timeline[*it].statement.kind != Kind::End).take(SHOWN_MAX);
+    let has_workers = timeline.all().any(|it| timeline[it].slot >= WORKER);
     (!has_workers).then(|| {
         Explanation::new(anomaly, cause, advice)
             .at(&culprits)

@@ -1,14 +1,14 @@
 //! Explains why the database aborted a transaction: a deadlock, or a serialization failure.
 
 use crate::app::{
-    actors::Event,
     diagnosis::{
-        history::History,
+        timeline::Timeline,
         vocabulary::{Anomaly, Explanation},
     },
-    traffic::{
+    run::actors::Event,
+    statement::{
+        parsed::{Kind, Statement},
         reply::Conflict,
-        statement::{Kind, Statement},
     },
 };
 
@@ -17,22 +17,22 @@ const RETRY: &str = "Also retry a transaction that fails with a deadlock.";
 /// The steps of a deadlock: the one that the database aborted, and the one that waited for it.
 type Cycle = [usize; 2];
 
-pub(super) fn explain(history: &History<'_>) -> Option<Explanation> {
+pub(super) fn explain(timeline: &Timeline<'_>) -> Option<Explanation> {
     let victim =
-        history.all().find(|it| history[*it].reply.conflict() == Some(Conflict::Deadlock))?;
-    let waits = history.run.events.iter().filter_map(|event| match *event {
-        Event::Waited(index) if history[index].slot != history[victim].slot => Some(index),
+        timeline.all().find(|it| timeline[*it].reply.conflict() == Some(Conflict::Deadlock))?;
+    let waits = timeline.run.events.iter().filter_map(|event| match *event {
+        Event::Waited(index) if timeline[index].slot != timeline[victim].slot => Some(index),
         _ => None,
     });
-    let next = history
+    let next = timeline
         .of_others(victim)
-        .filter(|it| history.time(*it).abs_diff(history.time(victim)) == 1);
+        .filter(|it| timeline.time(*it).abs_diff(timeline.time(victim)) == 1);
     waits.chain(next).map(|waiter| [victim, waiter]).find_map(|cycle| {
-        gap_lock(history, cycle)
-            .or_else(|| lock_order(history, cycle, |held, wanted| held == wanted))
-            .or_else(|| lock_upgrade(history, cycle))
+        gap_lock(timeline, cycle)
+            .or_else(|| lock_order(timeline, cycle, |held, wanted| held == wanted))
+            .or_else(|| lock_upgrade(timeline, cycle))
             // A guard such as `AND stock >= 4` has another value in each.
-            .or_else(|| lock_order(history, cycle, |held, wanted| held.first() == wanted.first()))
+            .or_else(|| lock_order(timeline, cycle, |held, wanted| held.first() == wanted.first()))
     })
 }
 
@@ -48,26 +48,27 @@ fn is_insert(statement: &Statement) -> bool {
 
 /// For each step of the cycle, an earlier step of its transaction that `is_held` accepts.
 fn held(
-    history: &History<'_>,
+    timeline: &Timeline<'_>,
     cycle: Cycle,
     is_held: impl Fn(usize, usize) -> bool,
 ) -> Option<[usize; 2]> {
     let [one, other] = [0, 1].map(|side| {
-        let mut earlier = history.before(cycle[side]);
-        earlier
-            .find(|it| history.share_transaction(*it, cycle[side]) && is_held(*it, cycle[1 - side]))
+        let mut earlier = timeline.before(cycle[side]);
+        earlier.find(|it| {
+            timeline.share_transaction(*it, cycle[side]) && is_held(*it, cycle[1 - side])
+        })
     });
     Some([one?, other?])
 }
 
 /// Each waits for what the other one locked first.
 fn lock_order(
-    history: &History<'_>,
+    timeline: &Timeline<'_>,
     cycle: Cycle,
     is_same_row: fn(&[String], &[String]) -> bool,
 ) -> Option<Explanation> {
     let locks_row = |lock: usize, wanted: usize| {
-        let [lock, wanted] = [lock, wanted].map(|it| &history[it].statement);
+        let [lock, wanted] = [lock, wanted].map(|it| &timeline[it].statement);
         lock.kind == Kind::Write
             && !lock.has("share")
             && lock.tables == wanted.tables
@@ -75,7 +76,7 @@ fn lock_order(
     };
     // A session's lock needs no transaction.
     let [own, rival] =
-        [0, 1].map(|side| history.before(cycle[side]).find(|it| locks_row(*it, cycle[1 - side])));
+        [0, 1].map(|side| timeline.before(cycle[side]).find(|it| locks_row(*it, cycle[1 - side])));
     let explanation = Explanation::new(
         Anomaly::LockOrder,
         "The two take the same locks in opposite orders, so each waits for the other.",
@@ -85,10 +86,10 @@ fn lock_order(
 }
 
 /// Both lock a row that does not exist, and then insert it.
-fn gap_lock(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
-    let [own, rival] = held(history, cycle, |lock, wanted| {
-        let wanted = &history[wanted].statement;
-        let lock = &history[lock];
+fn gap_lock(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
+    let [own, rival] = held(timeline, cycle, |lock, wanted| {
+        let wanted = &timeline[wanted].statement;
+        let lock = &timeline[lock];
         is_insert(wanted)
             && lock.statement.kind == Kind::Write
             && !is_insert(&lock.statement)
@@ -108,20 +109,20 @@ fn gap_lock(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
 }
 
 /// Both hold a shared lock on one row, and then want it exclusively.
-fn lock_upgrade(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
-    let [victim, waiter] = cycle.map(|it| &history[it].statement);
+fn lock_upgrade(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
+    let [victim, waiter] = cycle.map(|it| &timeline[it].statement);
     let is_one_row = victim.tables == waiter.tables && row(victim) == row(waiter);
     let only_table = victim.tables.first().filter(|_| victim.tables.len() == 1);
     let table =
         victim.target.as_ref().or(only_table).filter(|_| is_one_row && !is_insert(victim))?;
-    let [own, rival] = held(history, cycle, |lock, _| {
-        let lock = &history[lock].statement;
+    let [own, rival] = held(timeline, cycle, |lock, _| {
+        let lock = &timeline[lock].statement;
         // An insert reads the tables that its foreign keys refer to.
         let is_key_check =
             is_insert(lock) && lock.footprint.reads.shares_resource(&victim.footprint.writes);
         is_key_check || lock.is_locking() && lock.has("share") && lock.tables.contains(table)
     })?;
-    let (cause, advice) = match is_insert(&history[own].statement) {
+    let (cause, advice) = match is_insert(&timeline[own].statement) {
         true => (
             format!(
                 "Each insert took a shared lock on the row of {table} that it refers to, so neither can lock that row exclusively."
@@ -140,24 +141,24 @@ fn lock_upgrade(history: &History<'_>, cycle: Cycle) -> Option<Explanation> {
 }
 
 /// The isolation level has prevented the race, and the operation died of the error that says so.
-pub(super) fn missing_retry(history: &History<'_>) -> Option<Explanation> {
-    let is_failure = |it: &usize| history[*it].reply.conflict() == Some(Conflict::Serialization);
-    let failure = history.all().find(is_failure)?;
-    let is_fatal = history.run.outcome.errors.contains_key(&history[failure].slot);
-    let first = history.before(failure).find(|it| history.share_transaction(*it, failure));
-    let label = history[first.unwrap_or(failure)].statement.label();
-    let has_retried = history.after(failure).any(|it| history[it].statement.label() == label);
+pub(super) fn missing_retry(timeline: &Timeline<'_>) -> Option<Explanation> {
+    let is_failure = |it: &usize| timeline[*it].reply.conflict() == Some(Conflict::Serialization);
+    let failure = timeline.all().find(is_failure)?;
+    let is_fatal = timeline.run.outcome.errors.contains_key(&timeline[failure].slot);
+    let first = timeline.before(failure).find(|it| timeline.share_transaction(*it, failure));
+    let label = timeline[first.unwrap_or(failure)].statement.label();
+    let has_retried = timeline.after(failure).any(|it| timeline[it].statement.label() == label);
     (is_fatal && !has_retried).then(|| {
         Explanation::new(
             Anomaly::MissingRetry,
             format!(
                 "The database aborted {}'s transaction to prevent a race, and the code did not run it again.",
-                history.actor(failure)
+                timeline.actor(failure)
             ),
             "Retry the whole transaction, from its first read, when it fails with SQLSTATE 40001.",
         )
         .at(&[first.unwrap_or(failure), failure])
-        .beside(first.and_then(|it| history.twin(it)))
-        .beside(history.twin(failure))
+        .beside(first.and_then(|it| timeline.twin(it)))
+        .beside(timeline.twin(failure))
     })
 }

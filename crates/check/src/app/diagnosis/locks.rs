@@ -2,16 +2,16 @@
 
 use crate::app::{
     diagnosis::{
-        history::History,
         stale_read::StaleRead,
+        timeline::Timeline,
         vocabulary::{Anomaly, Explanation},
     },
-    observation::is_refused_lock,
-    run::Run,
-    traffic::{
-        gate::Step,
+    judge::observation::is_refused_lock,
+    proxy::gate::Step,
+    run::history::Run,
+    statement::{
+        parsed::{Kind, Statement},
         reply::Reply,
-        statement::{Kind, Statement},
     },
 };
 
@@ -50,84 +50,85 @@ fn releases(release: &Step, lock: &Step) -> bool {
 }
 
 /// A try-lock that was refused, after which the operation did its work.
-pub(super) fn ignored_refusal(history: &History<'_>) -> Option<Explanation> {
-    history
+pub(super) fn ignored_refusal(timeline: &Timeline<'_>) -> Option<Explanation> {
+    timeline
         .all()
-        .filter(|it| is_refused_lock(&history[*it]) && !history[*it].statement.has("skip locked"))
+        .filter(|it| is_refused_lock(&timeline[*it]) && !timeline[*it].statement.has("skip locked"))
         .find_map(|lock| {
-            let is_retry = |it: usize| is_same_lock(&history[lock], &history[it]);
-            let write = history.after(lock).find(|it| history.is_lasting_work(*it))?;
-            let cause = format!("{} did not get the lock, but went on.", history.actor(lock));
+            let is_retry = |it: usize| is_same_lock(&timeline[lock], &timeline[it]);
+            let write = timeline.after(lock).find(|it| timeline.is_lasting_work(*it))?;
+            let cause = format!("{} did not get the lock, but went on.", timeline.actor(lock));
             let advice = "Check the result of the lock call, and stop or retry if it failed.";
-            (!history.after(lock).any(is_retry)).then(|| {
+            (!timeline.after(lock).any(is_retry)).then(|| {
                 Explanation::new(Anomaly::UncheckedResult, cause, advice)
                     .at(&[lock, write])
-                    .beside(history.twin(lock))
+                    .beside(timeline.twin(lock))
             })
         })
 }
 
 /// A locking read whose row no longer matched, after which the operation did its work.
-pub(super) fn ignored_empty_lock(history: &History<'_>, serial: &[Run]) -> Option<Explanation> {
+pub(super) fn ignored_empty_lock(timeline: &Timeline<'_>, serial: &[Run]) -> Option<Explanation> {
     let is_empty = |step: &Step| matches!(step.reply, Reply::Rows { count: 0, .. });
-    history.all().find_map(|lock| {
-        let step = &history[lock];
+    timeline.all().find_map(|lock| {
+        let step = &timeline[lock];
         let is_same = |it: &&Step| it.statement.label() == step.statement.label();
         let is_unexpected = step.statement.is_locking()
             && is_empty(step)
             && !step.statement.has("skip locked")
             && serial.iter().flat_map(|it| &it.steps).filter(is_same).all(|it| !is_empty(it));
-        let write = history.after(lock).find(|it| is_unexpected && history.is_lasting_work(*it))?;
+        let write =
+            timeline.after(lock).find(|it| is_unexpected && timeline.is_lasting_work(*it))?;
         let cause = format!(
             "{}'s locking read found no row, because the other one had changed it, but it went on.",
-            history.actor(lock)
+            timeline.actor(lock)
         );
         let advice =
             "Repeat the check after you lock the row: stop if the locking read returns nothing.";
         Some(
             Explanation::new(Anomaly::UncheckedResult, cause, advice)
                 .at(&[lock, write])
-                .beside(history.twin(lock)),
+                .beside(timeline.twin(lock)),
         )
     })
 }
 
-pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explanation> {
+pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Explanation> {
     let StaleRead { read, write, missed } = stale;
     let is_relevant = |it: &usize| {
-        let tables = &history[*it].statement.tables;
+        let tables = &timeline[*it].statement.tables;
         let is_shared =
-            history.of_others(*it).any(|other| is_same_lock(&history[*it], &history[other]));
-        is_lock(&history[*it])
+            timeline.of_others(*it).any(|other| is_same_lock(&timeline[*it], &timeline[other]));
+        is_lock(&timeline[*it])
             && is_shared
-            && (!tables.is_empty() || !history[*it].reply.is_error())
+            && (!tables.is_empty() || !timeline[*it].reply.is_error())
     };
-    let mut locks = history.before(write).filter(is_relevant);
+    let mut locks = timeline.before(write).filter(is_relevant);
     let explanation = locks
         .clone()
-        .filter(|it| history.time(*it) <= history.time(read))
-        .find_map(|lock| held_before(history, stale, lock));
+        .filter(|it| timeline.time(*it) <= timeline.time(read))
+        .find_map(|lock| held_before(timeline, stale, lock));
     let explanation = explanation.or_else(|| {
         let lock = locks.find(|it| {
-            history.time(*it) > history.time(read) && !is_released_at_once(&history[*it])
+            timeline.time(*it) > timeline.time(read) && !is_released_at_once(&timeline[*it])
         })?;
-        let tables = &history[lock].statement.tables;
+        let tables = &timeline[lock].statement.tables;
         let is_related = tables.is_empty()
-            || !tables.is_disjoint(&history[read].statement.tables)
-            || history.share_transaction(lock, write);
+            || !tables.is_disjoint(&timeline[read].statement.tables)
+            || timeline.share_transaction(lock, write);
         is_related.then(|| {
             Explanation::new(
                 Anomaly::ReadBeforeLock,
                 format!(
                     "{} took the lock, but acted on what it had read before.",
-                    history.actor(read)
+                    timeline.actor(read)
                 ),
                 "Repeat the read and the check once you hold the lock, and use those values.",
             )
             .at(&[read, lock])
         })
     })?;
-    Some(explanation.beside([read, write, missed]).beside(history.twin(read)))
+    Some(explanation.beside([read, write, missed]).beside(timeline.twin(read)))
 }
 
 fn is_released_at_once(lock: &Step) -> bool {
@@ -140,28 +141,29 @@ fn is_released_at_once(lock: &Step) -> bool {
 
 /// The lock came before the read, or is the read.
 fn held_before(
-    history: &History<'_>,
+    timeline: &Timeline<'_>,
     StaleRead { read, write, missed }: StaleRead,
     lock: usize,
 ) -> Option<Explanation> {
     let early =
         |cause: String, advice: &str| Explanation::new(Anomaly::EarlyRelease, cause, advice);
-    if is_released_at_once(&history[lock]) && !history[lock].reply.is_empty() {
+    if is_released_at_once(&timeline[lock]) && !timeline[lock].reply.is_empty() {
         let cause = "Outside a transaction, this lock is released as soon as its statement ends."
             .to_owned();
         return Some(
             early(cause, "Take the lock and do the write in one transaction.").at(&[lock, write]),
         );
     }
-    let mut between = history.after(lock).take_while(|it| history.time(*it) < history.time(write));
+    let mut between =
+        timeline.after(lock).take_while(|it| timeline.time(*it) < timeline.time(write));
     let is_end = |it: &usize| {
-        history[*it].statement.kind == Kind::End && history.share_transaction(lock, *it)
+        timeline[*it].statement.kind == Kind::End && timeline.share_transaction(lock, *it)
     };
     if let Some(end) = between
         .find(is_end)
-        .filter(|_| is_released_at_once(&Step { transaction: None, ..history[lock].clone() }))
+        .filter(|_| is_released_at_once(&Step { transaction: None, ..timeline[lock].clone() }))
     {
-        let (cause, advice) = match history[end].statement.ends_transaction() {
+        let (cause, advice) = match timeline[end].statement.ends_transaction() {
             true => (
                 "The lock ended with its transaction, before the write.",
                 "Take the lock and do the write in one transaction.",
@@ -173,55 +175,56 @@ fn held_before(
         };
         return Some(early(cause.to_owned(), advice).at(&[lock, write]).beside([end]));
     }
-    for (lock, write) in [(history.twin(lock), missed), (Some(lock), write)] {
-        let Some(lock) = lock.filter(|it| history[*it].slot == history[write].slot) else {
+    for (lock, write) in [(timeline.twin(lock), missed), (Some(lock), write)] {
+        let Some(lock) = lock.filter(|it| timeline[*it].slot == timeline[write].slot) else {
             continue;
         };
-        let release = history.after(lock).find(|it| releases(&history[*it], &history[lock]));
-        if let Some(release) =
-            release.filter(|it| history.visible_at(write).is_some_and(|at| history.time(*it) < at))
+        let release = timeline.after(lock).find(|it| releases(&timeline[*it], &timeline[lock]));
+        if let Some(release) = release
+            .filter(|it| timeline.visible_at(write).is_some_and(|at| timeline.time(*it) < at))
         {
-            let (moment, advice) = match history.time(write) < history.time(release) {
+            let (moment, advice) = match timeline.time(write) < timeline.time(release) {
                 true => ("its commit", "Commit first, and then release the lock."),
                 false => ("its write", "Hold the lock until the write is committed."),
             };
-            let cause = format!("{} released the lock before {moment}.", history.actor(lock));
+            let cause = format!("{} released the lock before {moment}.", timeline.actor(lock));
             return Some(
                 early(cause, advice)
                     .at(&[release, write])
                     .beside([lock])
-                    .beside(history.twin(lock)),
+                    .beside(timeline.twin(lock)),
             );
         }
     }
-    let was_visible = history.visible_at(missed).is_some_and(|at| at < history.time(read));
-    let snapshot = history
+    let was_visible = timeline.visible_at(missed).is_some_and(|at| at < timeline.time(read));
+    let snapshot = timeline
         .before(read)
-        .find(|it| history.share_transaction(*it, read))
+        .find(|it| timeline.share_transaction(*it, read))
         .filter(|_| was_visible)?;
     Some(
         Explanation::new(
             Anomaly::ReadBeforeLock,
-            format!("{} read under the lock, but from a snapshot that its transaction took before it got the lock.", history.actor(read)),
+            format!("{} read under the lock, but from a snapshot that its transaction took before it got the lock.", timeline.actor(read)),
             "Run this transaction at `READ COMMITTED`, where each statement sees the latest commits.",
         )
         .at(&[snapshot, read])
         .beside([lock])
-        .beside(history.twin(lock)),
+        .beside(timeline.twin(lock)),
     )
 }
 
 /// Adds to the explanation of a race that each actor held a lock, but not the same one.
 pub(super) fn note_different_keys(
-    history: &History<'_>,
+    timeline: &Timeline<'_>,
     StaleRead { read, missed, .. }: StaleRead,
     mut explanation: Explanation,
 ) -> Explanation {
     let is_named_lock =
-        |it: &usize| is_lock(&history[*it]) && history[*it].statement.tables.is_empty();
-    let [own, rival] = [read, missed].map(|it| history.before(it).rfind(is_named_lock));
-    let is_shared =
-        |lock: usize| history.of_others(lock).any(|it| is_same_lock(&history[lock], &history[it]));
+        |it: &usize| is_lock(&timeline[*it]) && timeline[*it].statement.tables.is_empty();
+    let [own, rival] = [read, missed].map(|it| timeline.before(it).rfind(is_named_lock));
+    let is_shared = |lock: usize| {
+        timeline.of_others(lock).any(|it| is_same_lock(&timeline[lock], &timeline[it]))
+    };
     let Some((own, rival)) =
         own.zip(rival).filter(|(own, rival)| !is_shared(*own) && !is_shared(*rival))
     else {
@@ -232,25 +235,25 @@ pub(super) fn note_different_keys(
 }
 
 /// Both delete the rows of a set and insert their own, and the second `DELETE` misses the new rows.
-pub(super) fn merged_replacements(history: &History<'_>) -> Option<Explanation> {
+pub(super) fn merged_replacements(timeline: &Timeline<'_>) -> Option<Explanation> {
     let refill = |delete: usize| {
-        history.after(delete).find(|it| {
-            let statement = &history[*it].statement;
+        timeline.after(delete).find(|it| {
+            let statement = &timeline[*it].statement;
             statement.normalized.starts_with("insert ")
-                && statement.target == history[delete].statement.target
-                && history.is_lasting(*it)
+                && statement.target == timeline[delete].statement.target
+                && timeline.is_lasting(*it)
         })
     };
-    history.all().rev().find_map(|delete| {
-        let statement = &history[delete].statement;
-        let is_void = statement.normalized.starts_with("delete ") && history[delete].reply.is_empty();
-        let twin = history.twin(delete).filter(|it| {
-            is_void && history[*it].statement.clauses.filter_values == statement.clauses.filter_values
+    timeline.all().rev().find_map(|delete| {
+        let statement = &timeline[delete].statement;
+        let is_void = statement.normalized.starts_with("delete ") && timeline[delete].reply.is_empty();
+        let twin = timeline.twin(delete).filter(|it| {
+            is_void && timeline[*it].statement.clauses.filter_values == statement.clauses.filter_values
         })?;
         let inserts = [refill(delete)?, refill(twin)?];
         let explanation = Explanation::new(
             Anomaly::WriteSkew,
-            format!("{}'s `DELETE` did not see the rows that {} inserted, so both sets remain.", history.actor(delete), history.actor(twin)),
+            format!("{}'s `DELETE` did not see the rows that {} inserted, so both sets remain.", timeline.actor(delete), timeline.actor(twin)),
             "Lock the parent row with `FOR UPDATE` before the `DELETE`, in one transaction with the inserts.",
         );
         Some(explanation.at(&[delete, inserts[0]]).beside([twin, inserts[1]]))

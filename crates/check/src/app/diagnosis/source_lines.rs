@@ -12,13 +12,15 @@ use serde::Serialize;
 
 use crate::{
     app::{
-        actors::Conditions,
-        cast::Cast,
-        replay::{Fault, FaultKind},
-        run::Run,
-        runner::Runner,
-        stack_trace::{self, Frame},
-        traffic::gate::REJECTION,
+        diagnosis::stack_trace::{self, Frame},
+        proxy::gate::REJECTION,
+        run::{
+            actors::Conditions,
+            cast::Cast,
+            history::Run,
+            replay_flag::{Fault, FaultKind},
+            runner::Runner,
+        },
     },
     engine::{inconclusive::Measured, resp::shorten},
 };

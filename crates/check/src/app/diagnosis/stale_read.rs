@@ -3,17 +3,15 @@
 use std::collections::BTreeSet;
 
 use crate::app::{
-    cast::other,
     diagnosis::{
-        history::History,
+        timeline::Timeline,
         vocabulary::{Anomaly, Candidate, Explanation},
     },
-    replay::WORKER,
-    run::Run,
-    traffic::{
-        gate::Step,
+    proxy::gate::Step,
+    run::{cast::other, history::Run, replay_flag::WORKER},
+    statement::{
+        parsed::{Interior, Kind, Statement},
         reply::{Conflict, Reply},
-        statement::{Interior, Kind, Statement},
     },
 };
 
@@ -31,14 +29,14 @@ pub(super) struct StaleRead {
 
 /// The best candidate. `harmed` has the tables that differ, and `serial` the runs with A and B first.
 pub(super) fn find(
-    history: &History<'_>,
+    timeline: &Timeline<'_>,
     harmed: &BTreeSet<String>,
     serial: &[Run],
     is_ignored: &dyn Fn(&Step) -> bool,
 ) -> Option<StaleRead> {
-    let paused = history.paused();
-    let candidates = history.all().filter(|it| !is_ignored(&history[*it])).filter_map(|read| {
-        let step = &history[read];
+    let paused = timeline.paused();
+    let candidates = timeline.all().filter(|it| !is_ignored(&timeline[*it])).filter_map(|read| {
+        let step = &timeline[read];
         let footprint = &step.statement.footprint;
         let is_hidden = step.statement.interior == Interior::HiddenCheck
             || step.statement.interior == Interior::CheckedWrite;
@@ -47,35 +45,41 @@ pub(super) fn find(
         {
             return None;
         }
-        let is_stale = staleness(history, read, serial);
-        let rivals = history.of_others(read).filter(|it| {
-            let writes = &history[*it].statement.footprint.writes;
-            let is_unseen = history.visible_at(*it).is_some_and(|at| {
-                at > history.time(read) || step.transaction.is_some() && is_stale == Some(true)
+        let is_stale = staleness(timeline, read, serial);
+        let rivals = timeline.of_others(read).filter(|it| {
+            let writes = &timeline[*it].statement.footprint.writes;
+            let is_unseen = timeline.visible_at(*it).is_some_and(|at| {
+                at > timeline.time(read) || step.transaction.is_some() && is_stale == Some(true)
             });
-            let is_twin = is_hidden && history[*it].statement.label() == step.statement.label();
-            history[*it].has_effect()
+            let is_twin = is_hidden && timeline[*it].statement.label() == step.statement.label();
+            timeline[*it].has_effect()
                 && (is_twin || is_unseen && footprint.reads.shares_resource(writes))
         });
         let shares_key =
-            |it: &usize| footprint.reads.shares_key(&history[*it].statement.footprint.writes);
+            |it: &usize| footprint.reads.shares_key(&timeline[*it].statement.footprint.writes);
         // The other actor has run the same code, and made the same decision.
         let is_mirrored =
-            |it: &usize| history.twin(*it).is_some_and(|it| history[it].slot == step.slot);
+            |it: &usize| timeline.twin(*it).is_some_and(|it| timeline[it].slot == step.slot);
         let missed = rivals
             .clone()
             .find(|it| is_mirrored(it) && (shares_key(it) || step.slot >= WORKER))
             .or_else(|| rivals.clone().find(shares_key))
             .or(rivals.clone().next().filter(|_| is_stale == Some(true) || is_hidden))?;
-        let write = decided_write(history, read, harmed).or(is_hidden.then_some(read))?;
+        let write = decided_write(timeline, read, harmed).or(is_hidden.then_some(read))?;
         let is_harmed = !step.statement.tables.is_disjoint(harmed);
         let is_paused = paused.is_some_and(|it| {
-            history[it].slot == step.slot && history.time(read) <= history.time(it)
+            timeline[it].slot == step.slot && timeline.time(read) <= timeline.time(it)
         });
-        let is_later = history.time(missed) < history.time(write);
-        let is_stored = stores_total(step, &history[write]);
-        let score =
-            (is_stale == Some(true), is_stored, is_harmed, is_later, is_paused, history.time(read));
+        let is_later = timeline.time(missed) < timeline.time(write);
+        let is_stored = stores_total(step, &timeline[write]);
+        let score = (
+            is_stale == Some(true),
+            is_stored,
+            is_harmed,
+            is_later,
+            is_paused,
+            timeline.time(read),
+        );
         (is_stale != Some(false)).then_some((score, StaleRead { read, write, missed }))
     });
     candidates.max_by_key(|(score, _)| *score).map(|(_, it)| it)
@@ -95,11 +99,11 @@ fn stores_total(read: &Step, write: &Step) -> bool {
 }
 
 /// Whether the read gets another result when its operation runs second. `None` if that is unknown.
-fn staleness(history: &History<'_>, read: usize, serial: &[Run]) -> Option<bool> {
-    let step = &history[read];
+fn staleness(timeline: &Timeline<'_>, read: usize, serial: &[Run]) -> Option<bool> {
+    let step = &timeline[read];
     let label = step.statement.label();
     let occurrence =
-        history.before(read).filter(|it| history[*it].statement.label() == label).count();
+        timeline.before(read).filter(|it| timeline[*it].statement.label() == label).count();
     let second = serial.get(other(step.slot)).filter(|_| step.slot < WORKER)?;
     let same =
         second.steps_of(step.slot).filter(|it| it.statement.label() == label).nth(occurrence)?;
@@ -112,40 +116,40 @@ fn staleness(history: &History<'_>, read: usize, serial: &[Run]) -> Option<bool>
 }
 
 /// The later write that best explains the harm.
-fn decided_write(history: &History<'_>, read: usize, harmed: &BTreeSet<String>) -> Option<usize> {
-    let step = &history[read].statement;
-    let writes = history.after(read).filter(|it| {
-        let write = &history[*it].statement;
+fn decided_write(timeline: &Timeline<'_>, read: usize, harmed: &BTreeSet<String>) -> Option<usize> {
+    let step = &timeline[read].statement;
+    let writes = timeline.after(read).filter(|it| {
+        let write = &timeline[*it].statement;
         write.may_change()
             && (write.kind != Kind::Redis
                 || write.footprint.writes.shares_key(&step.footprint.reads)
                 || harmed.is_empty())
     });
     writes.min_by_key(|it| {
-        let write = &history[*it].statement;
+        let write = &timeline[*it].statement;
         let is_harmed = write.target.as_ref().is_some_and(|it| harmed.contains(it));
         let is_same = write.footprint.writes.shares_key(&step.footprint.reads);
         let is_call = write.kind == Kind::Call
             && harmed.iter().any(|it| write.normalized.to_lowercase().ends_with(it));
-        (!is_call, !is_same, !is_harmed, history.time(*it))
+        (!is_call, !is_same, !is_harmed, timeline.time(*it))
     })
 }
 
-pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explanation> {
+pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Explanation> {
     let StaleRead { read, write, missed } = stale;
-    let [reader, writer, rival] = [read, write, missed].map(|it| &history[it].statement);
-    let actor = history.actor(read);
-    let other = history.actor(missed);
+    let [reader, writer, rival] = [read, write, missed].map(|it| &timeline[it].statement);
+    let actor = timeline.actor(read);
+    let other = timeline.actor(missed);
     let is_aggregate = is_aggregate(reader);
-    let is_transaction = history.share_transaction(read, write);
+    let is_transaction = timeline.share_transaction(read, write);
     let serializable = is_transaction.then_some(Candidate::Serializable);
-    let is_insert = |it: usize| history[it].statement.normalized.starts_with("insert ");
+    let is_insert = |it: usize| timeline[it].statement.normalized.starts_with("insert ");
     let overwrites = writer.clauses.assignments.iter().any(|it| !it.is_relative);
     let is_same_table = writer.target.as_ref().is_some_and(|it| reader.tables.contains(it));
     let explanation = if reader.kind == Kind::Redis {
         (writer.kind == Kind::Redis).then(|| redis_update(&actor, &other))?
     } else if read == write {
-        one_statement(history, read)
+        one_statement(timeline, read)
     } else if is_aggregate && overwrites && !is_same_table && is_insert(missed) {
         let table = writer.target.as_deref()?;
         Explanation::new(
@@ -162,9 +166,9 @@ pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explana
             "Both read the same maximum, and derived their new value from it.",
             "Take the value from a sequence, or from a counter row that one `UPDATE` increments.",
         )
-    } else if history[read].reply.is_empty() && !is_aggregate && is_insert(missed) {
-        missing_row(history, stale)
-    } else if is_aggregate || is_insert(missed) || is_other_row(history, stale) {
+    } else if timeline[read].reply.is_empty() && !is_aggregate && is_insert(missed) {
+        missing_row(timeline, stale)
+    } else if is_aggregate || is_insert(missed) || is_other_row(timeline, stale) {
         let scope = if is_transaction {
             "Before the check"
         } else {
@@ -178,7 +182,7 @@ pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explana
         .trying(serializable)
     } else if reader.is_locking()
         || reader.tables.is_disjoint(&rival.tables)
-        || matches!(history[read].reply, Reply::Rows { count: 0, .. })
+        || matches!(timeline[read].reply, Reply::Rows { count: 0, .. })
     {
         return None;
     } else {
@@ -188,19 +192,19 @@ pub(super) fn explain(history: &History<'_>, stale: StaleRead) -> Option<Explana
                 !own.is_relative
                     && rival.clauses.assignments.iter().any(|it| it.column == own.column)
             });
-        one_row(history, stale, is_lost)
+        one_row(timeline, stale, is_lost)
     };
-    let twins = [read, write].into_iter().filter_map(|it| history.twin(it));
+    let twins = [read, write].into_iter().filter_map(|it| timeline.twin(it));
     Some(explanation.at(&[read, write]).beside(twins).beside([missed]))
 }
 
 /// Whether the two actors updated different rows of one table.
-fn is_other_row(history: &History<'_>, StaleRead { read, write, missed }: StaleRead) -> bool {
-    let [own, rival] = [write, missed].map(|it| &history[it].statement);
+fn is_other_row(timeline: &Timeline<'_>, StaleRead { read, write, missed }: StaleRead) -> bool {
+    let [own, rival] = [write, missed].map(|it| &timeline[it].statement);
     own.target == rival.target
         && own.clauses.filter_values != rival.clauses.filter_values
         && (own.label() == rival.label()
-            || matches!(history[read].reply, Reply::Rows { count: 2.., .. }))
+            || matches!(timeline[read].reply, Reply::Rows { count: 2.., .. }))
 }
 
 fn redis_update(actor: &str, other: &str) -> Explanation {
@@ -211,8 +215,8 @@ fn redis_update(actor: &str, other: &str) -> Explanation {
     )
 }
 
-fn one_statement(history: &History<'_>, step: usize) -> Explanation {
-    let statement = &history[step].statement;
+fn one_statement(timeline: &Timeline<'_>, step: usize) -> Explanation {
+    let statement = &timeline[step].statement;
     if statement.normalized.starts_with("create ") {
         return Explanation::new(
             Anomaly::CheckThenAct,
@@ -233,13 +237,16 @@ fn one_statement(history: &History<'_>, step: usize) -> Explanation {
     .trying([Candidate::Serializable])
 }
 
-fn missing_row(history: &History<'_>, StaleRead { read, write, missed }: StaleRead) -> Explanation {
-    let [reader, writer] = [read, write].map(|it| &history[it].statement);
-    let table = history[missed].statement.target.clone().unwrap_or_default();
+fn missing_row(
+    timeline: &Timeline<'_>,
+    StaleRead { read, write, missed }: StaleRead,
+) -> Explanation {
+    let [reader, writer] = [read, write].map(|it| &timeline[it].statement);
+    let table = timeline[missed].statement.target.clone().unwrap_or_default();
     let mut cause = format!(
         "{} found no row in {table}, and {} inserted one before that was acted on.",
-        history.actor(read),
-        history.actor(missed)
+        timeline.actor(read),
+        timeline.actor(missed)
     );
     if reader.is_locking() {
         cause += " `FOR UPDATE` locks only rows that exist.";
@@ -247,8 +254,8 @@ fn missing_row(history: &History<'_>, StaleRead { read, write, missed }: StaleRe
     let explanation = |advice: String| Explanation::new(Anomaly::MissingRow, cause.clone(), advice);
     let mut columns = reader.clauses.equalities.clone();
     columns.dedup();
-    let serializable = history.share_transaction(read, write).then_some(Candidate::Serializable);
-    if history[write].reply.conflict() == Some(Conflict::Constraint) {
+    let serializable = timeline.share_transaction(read, write).then_some(Candidate::Serializable);
+    if timeline[write].reply.conflict() == Some(Conflict::Constraint) {
         return explanation(
             "Keep the constraint, and handle its conflict: insert with `ON CONFLICT DO NOTHING` (MySQL: `ON \
              DUPLICATE KEY UPDATE id = id`), and then read the row again. In PostgreSQL, the error would abort \
@@ -284,16 +291,18 @@ fn missing_row(history: &History<'_>, StaleRead { read, write, missed }: StaleRe
 }
 
 fn one_row(
-    history: &History<'_>,
+    timeline: &Timeline<'_>,
     StaleRead { read, write, missed }: StaleRead,
     is_lost: bool,
 ) -> Explanation {
-    let actor = history.actor(read);
-    let other = history.actor(missed);
-    let [reader, writer] = [read, write].map(|it| &history[it].statement);
-    let last =
-        history.twin(missed).filter(|it| history[*it].slot == history[read].slot).unwrap_or(write);
-    let is_transaction = history.share_transaction(read, last);
+    let actor = timeline.actor(read);
+    let other = timeline.actor(missed);
+    let [reader, writer] = [read, write].map(|it| &timeline[it].statement);
+    let last = timeline
+        .twin(missed)
+        .filter(|it| timeline[*it].slot == timeline[read].slot)
+        .unwrap_or(write);
+    let is_transaction = timeline.share_transaction(read, last);
     let mut advice = match is_transaction {
         true => "Read the row with `FOR UPDATE`.",
         false => "Read the row with `FOR UPDATE`, in one transaction with the write.",

@@ -6,8 +6,11 @@ use clap::{ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, pars
 use tokio::time::Duration;
 
 use crate::{
-    app::{dialect::Dialect, proxy::stub::StubReply, replay::Replay, verdict::Verdict},
-    engine::{explorer::Shard, flags::between},
+    app::{
+        judge::verdict::Verdict, proxy::stub::StubReply, run::replay_flag::Replay,
+        search::explorer::Shard, statement::dialect::Dialect,
+    },
+    engine::flags::between,
 };
 use locklab_shop::number;
 

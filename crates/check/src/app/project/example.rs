@@ -4,11 +4,11 @@ use std::{env, fs, io, path::Path};
 
 use crate::{
     app::{
-        dialect::Dialect,
         project::{
             args::{CheckAppArgs, Framework},
             file,
         },
+        statement::dialect::Dialect,
     },
     engine::flags::shell_words,
 };

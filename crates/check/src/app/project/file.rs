@@ -20,13 +20,13 @@ use toml::Spanned;
 
 use crate::{
     app::{
-        dialect::Dialect,
+        judge::verdict::Verdict,
         project::{
             args::JOBS_MAX,
             operation::{Action, Operation, RequestTemplate},
         },
         proxy::stub::StubReply,
-        verdict::Verdict,
+        statement::dialect::Dialect,
     },
     engine::resp::shorten,
 };

@@ -4,21 +4,19 @@ use std::{collections::BTreeSet, ffi::OsString, sync::Arc};
 
 use tokio::time::Duration;
 
-use crate::{
-    app::{
-        dialect::Dialect,
-        isolation::Isolation,
-        project::{
-            args::CheckAppArgs,
-            file::{self, NAME, ProjectFile},
-            operation::{Action, Operation},
-            server_url::ServerUrl,
-        },
-        proxy::stub::StubReply,
-        replay::Replay,
-        verdict::{Severity, Verdict},
+use crate::app::{
+    judge::verdict::{Severity, Verdict},
+    project::{
+        args::CheckAppArgs,
+        file::{self, NAME, ProjectFile},
+        operation::{Action, Operation},
+        server_url::ServerUrl,
     },
-    engine::explorer::{Budget, Shard},
+    proxy::stub::StubReply,
+    run::replay_flag::Replay,
+    search::explorer::{Budget, Shard},
+    statement::dialect::Dialect,
+    testbed::isolation::Isolation,
 };
 
 /// The application, its operations, and the limits of the search.

@@ -3,9 +3,8 @@
 use std::{hint::black_box, iter};
 
 use crate::app::{
-    dialect::Dialect,
     proxy::{mysql_packets, peer::Framing, postgres_messages},
-    traffic::{catalog::Catalog, statement::Statement},
+    statement::{catalog::Catalog, dialect::Dialect, parsed::Statement},
 };
 
 /// Parses each message both as a client's and as a server's.

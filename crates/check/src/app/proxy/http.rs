@@ -15,10 +15,12 @@ use hyper_util::rt::TokioIo;
 use tokio::net::TcpStream;
 
 use crate::{
-    app::traffic::{
-        exchange::Exchange,
-        gate::{Gate, STEPS_MAX},
-        session::Session,
+    app::{
+        proxy::{
+            gate::{Gate, STEPS_MAX},
+            session::Session,
+        },
+        run::exchange::Exchange,
     },
     engine::resp::{Closed, shorten},
 };

@@ -3,23 +3,21 @@
 use std::mem;
 
 use super::{
+    gate::{REJECTION, Rewrite, SessionId, Tampering},
     mysql_packets::{
         self as packets, AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, HEADER, IN_TRANSACTION,
         MORE_RESULTS, MULTI_STATEMENTS, OK, QUERY, QUIT, Requests, Responses, SEND_LONG_DATA,
         packet_length,
     },
     peer::{Peer, SPLIT_MAX},
+    session::Session,
 };
 use crate::{
-    app::{
+    app::statement::{
         dialect::Dialect,
-        traffic::{
-            gate::{REJECTION, Rewrite, SessionId, Tampering},
-            reply::{Conflict, Reply},
-            session::Session,
-            sql_text::Sql,
-            statement::{Interior, Kind, Statement},
-        },
+        parsed::{Interior, Kind, Statement},
+        reply::{Conflict, Reply},
+        sql_text::Sql,
     },
     engine::resp::Closed,
 };

@@ -3,21 +3,19 @@
 use std::{mem, slice};
 
 use super::{
+    gate::{REJECTION, Rewrite, SessionId, Tampering},
     peer::{Framing, MESSAGE_MAX, Peer, SPLIT_MAX, oversized},
     postgres_messages::{
         self as messages, Requests, Responses, message, message_length, query, startup_length,
     },
+    session::Session,
 };
 use crate::{
-    app::{
+    app::statement::{
         dialect::Dialect,
-        traffic::{
-            gate::{REJECTION, Rewrite, SessionId, Tampering},
-            reply::Reply,
-            session::Session,
-            sql_text::Sql,
-            statement::{Interior, Kind, Query, Statement},
-        },
+        parsed::{Interior, Kind, Query, Statement},
+        reply::Reply,
+        sql_text::Sql,
     },
     engine::resp::{Closed, TLS_HANDSHAKE},
 };

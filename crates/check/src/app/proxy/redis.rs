@@ -4,11 +4,12 @@ use redis::Value;
 use tokio::net::TcpStream;
 
 use crate::{
-    app::traffic::{
-        gate::{REJECTION, SessionId, Tampering},
-        reply::Reply,
-        session::Session,
-        statement::Statement,
+    app::{
+        proxy::{
+            gate::{REJECTION, SessionId, Tampering},
+            session::Session,
+        },
+        statement::{parsed::Statement, reply::Reply},
     },
     engine::{
         redis_command::Command,

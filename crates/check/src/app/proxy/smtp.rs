@@ -3,16 +3,15 @@
 use serde_json::json;
 
 use super::{
+    gate::{REJECTION, Tampering},
     peer::{MESSAGE_MAX, Peer, oversized},
+    session::Session,
     stub,
 };
 use crate::{
-    app::traffic::{
-        exchange::{Call, Channel},
-        gate::{REJECTION, Tampering},
-        reply::Reply,
-        session::Session,
-        statement::Statement,
+    app::{
+        run::exchange::{Call, Channel},
+        statement::{parsed::Statement, reply::Reply},
     },
     engine::resp::{Closed, shorten},
 };

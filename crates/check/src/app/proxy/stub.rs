@@ -14,12 +14,13 @@ use serde_json::{Map, Value, json};
 use tokio::net::TcpStream;
 
 use crate::{
-    app::traffic::{
-        exchange::{Call, Channel},
-        gate::{REJECTION, STEPS_MAX, Tampering},
-        reply::Reply,
-        session::Session,
-        statement::Statement,
+    app::{
+        proxy::{
+            gate::{REJECTION, STEPS_MAX, Tampering},
+            session::Session,
+        },
+        run::exchange::{Call, Channel},
+        statement::{parsed::Statement, reply::Reply},
     },
     engine::resp::{Closed, shorten},
 };

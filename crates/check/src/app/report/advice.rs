@@ -1,20 +1,19 @@
 //! Puts a finding together: its harm, its steps, and what to do about it.
 
 use crate::app::{
-    cast::Cast,
-    comparison::record::Source,
-    database::login::Login,
-    diagnosis::{
-        fix_trial::{FixResult, Trial},
-        vocabulary::{Anomaly, Candidate, Explanation},
-    },
+    diagnosis::vocabulary::{Anomaly, Candidate, Explanation},
+    judge::{comparison::record::Source, verdict::Verdict},
     report::{
         content::{FindingContent, Fix, FixStatus},
-        harm,
+        finding_title,
         transcript::Transcript,
     },
-    results::Finding,
-    verdict::Verdict,
+    run::cast::Cast,
+    search::{
+        findings::Finding,
+        fix_trial::{FixResult, Trial},
+    },
+    testbed::database::login::Login,
 };
 use locklab_report::counted;
 
@@ -23,7 +22,7 @@ const SOURCE_HINT: &str =
 
 pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> FindingContent {
     let Finding { harm, run, diagnosis, sources, .. } = finding;
-    let differences = harm::differences(finding);
+    let differences = finding_title::differences(finding);
     let transcript = Transcript::new(finding);
     let explanation = diagnosis.explanation.as_ref();
     // No --ignore hides that other operations succeed than in any serial run.
@@ -39,12 +38,12 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
         id: harm.verdict,
         severity: finding.severity,
         operations: cast.names(),
-        title: harm::title(finding, cast, &differences),
+        title: finding_title::title(finding, cast, &differences),
         differences,
         excerpts: if harm.verdict == Verdict::Order {
             Vec::new()
         } else {
-            harm::evidence(run, cast, login)
+            finding_title::evidence(run, cast, login)
         },
         actors: transcript.actors(cast),
         conflict: if harm.verdict == Verdict::Order { Vec::new() } else { transcript.conflict() },

@@ -3,9 +3,11 @@
 use serde::Serialize;
 
 use crate::app::{
-    comparison::difference::Difference,
     diagnosis::{source_lines::SourceLine, vocabulary::Anomaly},
-    verdict::{Severity, Verdict},
+    judge::{
+        comparison::difference::Difference,
+        verdict::{Severity, Verdict},
+    },
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]

@@ -3,14 +3,14 @@
 use serde::Serialize;
 
 use crate::app::{
-    pairs::Check,
     project::settings::Project,
     report::{
-        cases,
+        ci_cases,
         content::{Conclusion, Content},
-        html, parts, scope, summary,
-        text::{self, Verbosity},
+        html, json_parts, scope, summary,
+        terminal::{self, Verbosity},
     },
+    search::pairs::Check,
 };
 use locklab_report::{Report, ci::Case};
 
@@ -34,7 +34,7 @@ impl AppReport {
             servers: check.runners[0].testbed.versions.clone(),
             timestamp: check.timestamp.clone(),
             answer: Some(content.headline.clone()),
-            parts: parts::of(check, &content),
+            parts: json_parts::of(check, &content),
             ..Report::new(NAME)
         };
         Self { report, content, shows_details: check.context.project.shows_details }
@@ -54,13 +54,13 @@ impl AppReport {
             (false, false) => Verbosity::Usual,
             (false, true) => Verbosity::Details,
         };
-        text::render(&self.content, &self.report, width, verbosity)
+        terminal::render(&self.content, &self.report, width, verbosity)
     }
 
     /// The findings and the pairs, for a CI system.
     #[must_use]
     pub fn cases(&self) -> Vec<Case> {
-        cases::of(&self.content)
+        ci_cases::of(&self.content)
     }
 
     /// The report as a self-contained page.
@@ -79,7 +79,7 @@ pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
         pairs: Vec::new(),
         facts: project.map(scope::commands).unwrap_or_default(),
     };
-    let parts = parts::unchecked(project, reason, &content.facts);
+    let parts = json_parts::unchecked(project, reason, &content.facts);
     let report = Report { answer: Some(content.headline.clone()), parts, ..Report::new(NAME) };
     AppReport { report, content, shows_details: false }
 }

@@ -6,9 +6,8 @@ use maud::{Markup, PreEscaped, html};
 
 use crate::{
     app::{
-        comparison::difference::DifferenceKind,
+        judge::{comparison::difference::DifferenceKind, verdict::Severity},
         report::content::{Conclusion, Content, DifferenceContent, FindingContent, Line},
-        verdict::Severity,
     },
     engine::flags::shell_words,
 };

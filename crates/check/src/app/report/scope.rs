@@ -2,23 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use crate::{
-    app::{
-        comparison::{ignore::list, pattern::Uncompared},
-        database::table,
-        isolation,
-        pairs::Check,
-        project::settings::Project,
-        replay::{A, B},
-        report::{
-            content::{Fact, REFUSED},
-            harm,
-        },
-        results::PairResult,
-        testbed::commands::refusals,
-        traffic::{reply::Reply, statement::Kind},
+use crate::app::{
+    judge::comparison::pattern::Uncompared,
+    project::{ignore::list, settings::Project},
+    report::{
+        content::{Fact, REFUSED},
+        finding_title,
     },
-    engine::explorer::Shard,
+    run::replay_flag::{A, B},
+    search::{explorer::Shard, findings::PairResult, pairs::Check},
+    statement::{parsed::Kind, reply::Reply},
+    testbed::{commands::refusals, database::table, isolation},
 };
 use locklab_report::counted;
 
@@ -100,7 +94,7 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
             counted(count(|it| it == Kind::Call), "outside call", "outside calls"),
         );
         add("One operation", false, Some(text));
-        let serial = pair.baseline.serial.iter().take(4).map(harm::successes);
+        let serial = pair.baseline.serial.iter().take(4).map(finding_title::successes);
         add("Serial runs", false, Some(serial.collect::<Vec<_>>().join("; ")));
     }
     add("Schedules", true, Some(schedules(check)));

@@ -4,17 +4,15 @@ use std::collections::BTreeSet;
 
 use crate::{
     app::{
-        comparison::ignore::list,
-        pairs::Check,
-        project::settings::Project,
-        replay::A,
+        judge::verdict::{Severity, Verdict},
+        project::{ignore::list, settings::Project},
         report::{
             advice,
             content::{Conclusion, Content, Counts, FindingContent, PairContent},
-            harm, scope,
+            finding_title, scope,
         },
-        results::PairResult,
-        verdict::{Severity, Verdict},
+        run::replay_flag::A,
+        search::{findings::PairResult, pairs::Check},
     },
     engine::inconclusive::Inconclusive,
 };
@@ -193,7 +191,10 @@ fn pass_line(check: &Check<'_>, findings: &[FindingContent]) -> String {
         };
     }
     if let Some(pair) = pairs.first().filter(|_| check.context.project.operations.len() == 1) {
-        line += &format!(" One after the other: {}.", harm::successes(&pair.baseline.serial[A]));
+        line += &format!(
+            " One after the other: {}.",
+            finding_title::successes(&pair.baseline.serial[A])
+        );
     }
     if scope::lacks_refusal(check) {
         line += " If B should fail there, the code is wrong even without concurrency: --invariant tests that.";

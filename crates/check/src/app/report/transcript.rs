@@ -3,15 +3,14 @@
 use std::collections::BTreeSet;
 
 use crate::app::{
-    actors::Event,
-    cast::Cast,
-    comparison::record::{Effect, Source},
+    judge::comparison::record::{Effect, Source},
+    proxy::gate::{OPERATION_SLOTS, Step, Tampering},
     report::content::Line,
-    results::Finding,
-    traffic::{
-        gate::{OPERATION_SLOTS, Step, Tampering},
+    run::{actors::Event, cast::Cast},
+    search::findings::Finding,
+    statement::{
+        parsed::{Kind, Statement},
         reply::Reply,
-        statement::{Kind, Statement},
     },
 };
 

@@ -14,11 +14,12 @@ use tokio::{
 
 use crate::{
     app::{
-        comparison::ignore::list,
-        isolation,
-        project::settings::Project,
-        testbed::environment::{Addresses, Environment, REMOVED},
-        traffic::gate::Gate,
+        project::{ignore::list, settings::Project},
+        proxy::gate::Gate,
+        testbed::{
+            environment::{Addresses, Environment, REMOVED},
+            isolation,
+        },
     },
     engine::{
         flags::seconds,

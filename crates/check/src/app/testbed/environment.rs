@@ -8,9 +8,9 @@ use std::{
 };
 
 use crate::app::{
-    database::login::{Login, encoded},
-    dialect::Dialect,
     project::text_file,
+    statement::dialect::Dialect,
+    testbed::database::login::{Login, encoded},
 };
 
 /// These take precedence over the variables that Locklab sets.

@@ -13,9 +13,9 @@ use tempfile::TempDir;
 
 use crate::{
     app::{
-        database::server::{self, Server},
         project::settings::Project,
         testbed::{
+            database::server::{self, Server},
             environment::{self, Environment},
             redis_seed::RedisDump,
         },

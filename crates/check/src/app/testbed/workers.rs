@@ -6,11 +6,11 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::{
     app::{
-        testbed::commands::{Commands, Identity},
-        traffic::{
+        proxy::{
             gate::{OPERATION_SLOTS, Polls},
-            idle::{IdleLog, IdleStatement},
+            idle_log::{IdleLog, IdleStatement},
         },
+        testbed::commands::{Commands, Identity},
     },
     engine::{flags::seconds, inconclusive::Measured, process_group::Process},
 };

@@ -1,0 +1,15 @@
+//! Compares the outcomes of runs, although ids, tokens and times differ in every run.
+//!
+//! Several runs of one serial order give a [`pattern::Pattern`], in which each value is literal,
+//! generated, or a time. Another run matches it if a one-to-one renaming of the generated values
+//! makes the two equal.
+
+pub(crate) mod clock;
+pub(crate) mod difference;
+pub(crate) mod pattern;
+pub(crate) mod record;
+pub(crate) mod shape;
+#[cfg(test)]
+mod tests;
+mod tokens;
+mod variables;

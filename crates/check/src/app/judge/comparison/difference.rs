@@ -1,0 +1,71 @@
+//! How the outcome of a run differs from a serial one.
+
+use serde::Serialize;
+
+use crate::app::judge::comparison::record::Source;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct Difference {
+    pub source: Source,
+    /// The table, the kind of call, the actor that got the reply, or the Redis key.
+    pub name: String,
+    /// The key of a changed row, or the values of an extra or missing one.
+    pub row: Vec<(String, String)>,
+    #[serde(flatten)]
+    pub kind: DifferenceKind,
+    /// Whether it is an email, or a call that a receiver could not recognize as a repeat.
+    #[serde(skip)]
+    pub is_unkeyed_call: bool,
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(tag = "kind", rename_all = "kebab-case")]
+pub(crate) enum DifferenceKind {
+    /// Each has the number of new rows in the run, and in the serial run.
+    Extra {
+        count: usize,
+        serial_count: usize,
+    },
+    Missing {
+        count: usize,
+        serial_count: usize,
+    },
+    /// Only the run deleted this row of the seed.
+    Deleted,
+    /// Only the serial run did.
+    Kept,
+    Changed {
+        cells: Vec<Cell>,
+    },
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub(crate) struct Cell {
+    pub column: String,
+    /// The path inside a JSON value, such as `.items[0]`.
+    pub path: String,
+    pub value: String,
+    pub serial_value: String,
+}
+
+impl Difference {
+    /// The values of `--ignore` that hide it.
+    pub(crate) fn subjects(&self) -> Vec<String> {
+        match &self.kind {
+            DifferenceKind::Changed { cells }
+                if !matches!(self.source, Source::Reply | Source::Redis) =>
+            {
+                cells.iter().map(|cell| format!("{}.{}", self.name, cell.column)).collect()
+            }
+            _ => vec![self.name.clone()],
+        }
+    }
+
+    /// How much it counts when the nearest serial run is chosen.
+    pub(crate) fn weight(&self) -> usize {
+        match &self.kind {
+            DifferenceKind::Changed { cells } => cells.len().min(2),
+            _ => 2,
+        }
+    }
+}

@@ -1,0 +1,294 @@
+//! The outcome of one serial order, learned from several runs, and the search for a renaming.
+
+mod explanation;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde_json::Value;
+
+use crate::app::judge::comparison::{
+    clock::Clock,
+    difference::{Cell, Difference},
+    record::{Effect, Record, Source, text},
+    shape::{Learner, Matcher, Shape},
+    tokens,
+    variables::{Renaming, Variables},
+};
+
+/// The search for a renaming gives up after this many dead ends, and accepts any generated values.
+const BACKTRACKS_MAX: usize = 5_000;
+
+/// The records of a run.
+#[derive(Clone, Copy)]
+pub(crate) struct Sample<'a> {
+    pub records: &'a [Record],
+    pub clock: Clock,
+}
+
+/// Only records with the same source, name, effect and columns can match.
+type Group<'a> = (Source, &'a str, Effect, Vec<&'a String>);
+
+/// What the runs have in common in one record.
+#[derive(Debug, Clone)]
+struct Item {
+    /// Its fields, as an object.
+    shape: Shape,
+    /// From the latest run.
+    sample: Record,
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct Pattern {
+    /// The most specific ones come first, so that they bind the variables.
+    items: Vec<Item>,
+    variables: Variables,
+}
+
+/// A cell in which a wrong value would not be noticed.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Uncompared {
+    pub table: String,
+    pub column: String,
+    /// The key of a seeded row that had a value there.
+    pub row: Option<String>,
+}
+
+impl Uncompared {
+    /// Whether it is this cell as a whole, and not a member of its JSON.
+    pub(crate) fn is(&self, difference: &Difference, cell: &Cell) -> bool {
+        let is_same_row = |key: &String| {
+            let has = |(name, value): &(String, String)| {
+                key.split(", ").any(|it| it == format!("{name}={value}"))
+            };
+            difference.row.iter().all(has)
+        };
+        self.table == difference.name
+            && self.column == cell.column
+            && cell.path.is_empty()
+            && self.row.as_ref().is_none_or(is_same_row)
+    }
+}
+
+impl Pattern {
+    /// `None` if the runs changed different numbers of rows, or different columns.
+    pub(crate) fn learn(samples: &[Sample<'_>]) -> Option<Self> {
+        let mut runs: Vec<_> = samples.iter().map(|it| groups(it.records.iter())).collect();
+        let sizes = |run: &BTreeMap<Group<'_>, Vec<&Record>>| {
+            run.values().map(Vec::len).collect::<Vec<_>>()
+        };
+        if !runs.iter().all(|run| run.keys().eq(runs[0].keys()) && sizes(run) == sizes(&runs[0])) {
+            return None;
+        }
+        let clocks: Vec<Clock> = samples.iter().map(|it| it.clock).collect();
+        let mut variables = Variables::default();
+        let mut items = Vec::new();
+        while !runs.first()?.is_empty() {
+            let lists = runs.iter_mut().filter_map(|run| Some(run.pop_first()?.1));
+            let lists = aligned(lists.collect());
+            for index in 0..lists[0].len() {
+                let records: Vec<&Record> = lists.iter().map(|list| list[index]).collect();
+                items.push(Item::learn(&records, &clocks, &mut variables));
+            }
+        }
+        variables.find_identifiers();
+        items.sort_by_key(|item| (item.sample.source, item.shape.variety()));
+        Some(Self { items, variables })
+    }
+
+    /// Whether a one-to-one renaming makes the rows and calls equal, and perhaps the replies.
+    pub(crate) fn matches(&self, run: Sample<'_>, with_replies: bool) -> bool {
+        let is_compared = |record: &&Record| with_replies || record.source != Source::Reply;
+        let items: Vec<&Item> = self.items.iter().filter(|it| is_compared(&&it.sample)).collect();
+        let Some(candidates) = candidates(&items, run.records.iter().filter(is_compared)) else {
+            return false;
+        };
+        let mut matcher = self.matcher(run.clock, true);
+        assign(&items, &candidates, &mut matcher).unwrap_or_else(|| {
+            matcher.renaming = None;
+            assign(&items, &candidates, &mut matcher).unwrap_or(false)
+        })
+    }
+
+    /// Whether some reply of the serial runs has the form of this one.
+    pub(crate) fn knows_reply(&self, reply: &Record, clock: Clock) -> bool {
+        let mut matcher = self.matcher(clock, false);
+        let mut replies = self.items.iter().filter(|it| it.sample.source == Source::Reply);
+        replies.any(|item| matcher.matches(&item.shape, &reply.fields))
+    }
+
+    fn matcher(&self, clock: Clock, renames: bool) -> Matcher<'_> {
+        Matcher { clock, variables: &self.variables, renaming: renames.then(Renaming::default) }
+    }
+
+    /// Whether chance decides which rows an operation writes.
+    pub(crate) fn has_random_key(&self) -> bool {
+        self.variables.has_random_key()
+    }
+
+    pub(crate) fn has_time(&self) -> bool {
+        self.items.iter().any(|it| it.shape.has_time())
+    }
+
+    fn cells(&self) -> impl Iterator<Item = (&Record, &String, &Shape)> {
+        let tables = self.items.iter().filter(|it| it.sample.source == Source::Table);
+        tables.flat_map(|it| it.columns().map(|(name, shape)| (&it.sample, name, shape)))
+    }
+
+    /// The columns with generated values or times, as `table.column`.
+    pub(crate) fn generated(&self) -> impl Iterator<Item = String> {
+        let cells =
+            self.cells().filter(|(.., it)| it.variety() > 0 && it.is_compared(&self.variables));
+        cells.map(|(record, column, _)| format!("{}.{column}", record.name))
+    }
+
+    pub(crate) fn uncompared(&self) -> impl Iterator<Item = Uncompared> {
+        let cells = self.cells().filter(|(.., shape)| !shape.is_compared(&self.variables));
+        cells.map(|(record, column, _)| {
+            let key = record.key.iter().map(|it| format!("{it}={}", text(&record.fields[it])));
+            let row =
+                (!record.seeded[column].is_null()).then(|| key.collect::<Vec<_>>().join(", "));
+            Uncompared { table: record.name.clone(), column: column.clone(), row }
+        })
+    }
+}
+
+impl Item {
+    fn learn(records: &[&Record], clocks: &[Clock], variables: &mut Variables) -> Self {
+        let sample = records[records.len() - 1].clone();
+        // Two actors must not get the same id, so their replies are one place.
+        let table = if sample.source == Source::Reply { "" } else { &sample.name };
+        let column = |(name, _): (&String, _)| {
+            let values: Vec<&Value> = records.iter().map(|it| &it.fields[name]).collect();
+            let mut learner = Learner { clocks, variables, is_in_key: sample.key.contains(name) };
+            (name.clone(), learner.learn(&values, &format!("{table}.{name}")))
+        };
+        Self { shape: Shape::Object(sample.fields().map(column).collect()), sample }
+    }
+
+    fn columns(&self) -> impl Iterator<Item = (&String, &Shape)> {
+        match &self.shape {
+            Shape::Object(columns) => Some(columns),
+            _ => None,
+        }
+        .into_iter()
+        .flatten()
+    }
+}
+
+fn group(record: &Record) -> Group<'_> {
+    (record.source, &record.name, record.effect, record.fields().map(|(name, _)| name).collect())
+}
+
+/// Each group in the order of its keys, which is usually the order of creation.
+fn groups<'a>(records: impl Iterator<Item = &'a Record>) -> BTreeMap<Group<'a>, Vec<&'a Record>> {
+    let mut groups: BTreeMap<Group<'_>, Vec<&Record>> = BTreeMap::new();
+    records.for_each(|record| groups.entry(group(record)).or_default().push(record));
+    let natural = |value: &Value| {
+        let text = text(value);
+        (text.len(), text)
+    };
+    for records in groups.values_mut() {
+        records.sort_by_cached_key(|it| {
+            it.key.iter().map(|name| natural(&it.fields[name])).collect::<Vec<_>>()
+        });
+    }
+    groups
+}
+
+/// Sorts one group's records of each run so that the corresponding ones have the same index.
+fn aligned(mut lists: Vec<Vec<&Record>>) -> Vec<Vec<&Record>> {
+    let values = |list: &[&Record], name: &str| {
+        let mut values: Vec<String> = list.iter().map(|it| text(&it.fields[name])).collect();
+        values.sort();
+        values
+    };
+    let first = lists[0][0];
+    let (stable, varying): (Vec<&String>, Vec<&String>) =
+        first.fields().map(|(name, _)| name).partition(|name| {
+            let expected = values(&lists[0], name);
+            lists[1..].iter().all(|list| values(list, name) == expected)
+        });
+    for list in &mut lists {
+        list.sort_by_cached_key(|record| {
+            let stable = stable.iter().map(|name| text(&record.fields[*name]));
+            let varying = varying.iter().map(|name| tokens::skeleton(&text(&record.fields[*name])));
+            stable.chain(varying).collect::<Vec<_>>()
+        });
+    }
+    lists
+}
+
+/// Records that agree with some items in every column that all items of their group have literally.
+struct Candidates<'a> {
+    buckets: Vec<Vec<&'a Record>>,
+    /// For each item, its bucket and the index at which its record probably is.
+    of_item: Vec<(usize, usize)>,
+}
+
+/// `None` if some bucket has more items than records, or fewer.
+fn candidates<'a>(
+    items: &[&Item],
+    records: impl Iterator<Item = &'a Record>,
+) -> Option<Candidates<'a>> {
+    let mut varying: BTreeMap<Group<'_>, BTreeSet<&String>> = BTreeMap::new();
+    for item in items {
+        let columns = item.columns().filter(|(_, shape)| shape.variety() > 0);
+        varying.entry(group(&item.sample)).or_default().extend(columns.map(|(name, _)| name));
+    }
+    let bucket_name = |record: &Record| {
+        let group = group(record);
+        let varying = varying.get(&group)?;
+        let cells = record.fields().filter(|(name, _)| !varying.contains(name));
+        Some(format!("{group:?}{:?}", cells.map(|(_, value)| value).collect::<Vec<_>>()))
+    };
+    let mut names: BTreeMap<String, usize> = BTreeMap::new();
+    let mut sizes = Vec::new();
+    let mut of_item = Vec::new();
+    for item in items {
+        let bucket = *names.entry(bucket_name(&item.sample)?).or_insert(sizes.len());
+        sizes.resize(sizes.len().max(bucket + 1), 0);
+        of_item.push((bucket, sizes[bucket]));
+        sizes[bucket] += 1;
+    }
+    let mut buckets = vec![Vec::new(); sizes.len()];
+    for record in groups(records).into_values().flatten() {
+        buckets[*names.get(&bucket_name(record)?)?].push(record);
+    }
+    buckets.iter().map(Vec::len).eq(sizes).then_some(Candidates { buckets, of_item })
+}
+
+/// Gives each item a record of its own, by backtracking. `None` if that takes too long.
+fn assign(items: &[&Item], candidates: &Candidates<'_>, matcher: &mut Matcher<'_>) -> Option<bool> {
+    let mut is_used: Vec<Vec<bool>> =
+        candidates.buckets.iter().map(|it| vec![false; it.len()]).collect();
+    // For each assigned item: how many records it has tried, and the mark before the last one.
+    let mut assigned: Vec<(usize, usize)> = Vec::new();
+    let mut tried = 0;
+    let mut backtracks = 0;
+    while let Some(item) = items.get(assigned.len()) {
+        let (bucket, start) = candidates.of_item[assigned.len()];
+        let records = &candidates.buckets[bucket];
+        let mark = matcher.mark();
+        let found = (tried..records.len()).find(|offset| {
+            let index = (start + offset) % records.len();
+            !is_used[bucket][index] && matcher.matches(&item.shape, &records[index].fields)
+        });
+        if let Some(offset) = found {
+            is_used[bucket][(start + offset) % records.len()] = true;
+            assigned.push((offset, mark));
+            tried = 0;
+            continue;
+        }
+        let Some((offset, mark)) = assigned.pop() else { return Some(false) };
+        backtracks += 1;
+        if backtracks > BACKTRACKS_MAX {
+            return None;
+        }
+        let (bucket, start) = candidates.of_item[assigned.len()];
+        let size = is_used[bucket].len();
+        is_used[bucket][(start + offset) % size] = false;
+        matcher.undo(mark);
+        tried = offset + 1;
+    }
+    Some(true)
+}

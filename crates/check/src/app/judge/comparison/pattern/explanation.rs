@@ -1,0 +1,190 @@
+//! Says in which records and cells a run differs from a pattern.
+
+use serde_json::Value;
+
+use super::{Item, Pattern, Sample, group, groups};
+use crate::app::judge::comparison::{
+    difference::{Cell, Difference, DifferenceKind},
+    record::{Effect, Record, Source, text},
+    shape::{Matcher, Shape},
+};
+
+/// The most unmatched records of a run that are explained.
+const RECORDS_MAX: usize = 200;
+/// The most records that are tried for one item. A larger group is matched by position.
+const CANDIDATES_MAX: usize = 300;
+
+impl Pattern {
+    /// The differences in the rows and calls, or else in the replies.
+    pub(crate) fn differences(&self, run: Sample<'_>, in_replies: bool) -> Vec<Difference> {
+        // A wrong reference is looked for only if all else is equal, because it would add noise.
+        let explain = |renames| {
+            let mut differences = self.explain(run, &mut self.matcher(run.clock, renames));
+            differences.retain(|it| (it.source == Source::Reply) == in_replies);
+            differences
+        };
+        Some(explain(false)).filter(|it| !it.is_empty()).unwrap_or_else(|| explain(true))
+    }
+
+    fn explain(&self, run: Sample<'_>, matcher: &mut Matcher<'_>) -> Vec<Difference> {
+        let mut groups = groups(run.records.iter());
+        let mut items: Vec<&Item> = self.items.iter().collect();
+        items.retain(|item| {
+            let Some(records) = groups.get_mut(&group(&item.sample)) else { return true };
+            let mut candidates = records.iter().take(CANDIDATES_MAX);
+            let index = candidates.position(|it| matcher.matches(&item.shape, &it.fields));
+            index.map(|it| records.remove(it)).is_none()
+        });
+        items.truncate(RECORDS_MAX);
+        let mut differences = Vec::new();
+        for record in groups.into_values().flatten().take(RECORDS_MAX) {
+            let twins = items.iter().enumerate().filter(|(_, item)| is_twin(item, record, matcher));
+            let twins: Vec<(usize, &&Item)> = twins.collect();
+            let cells = twins
+                .into_iter()
+                .map(|(index, it)| (cells(Some(it), Some(record), matcher), index));
+            let kind = match cells.min_by_key(|(cells, _)| cells.len()) {
+                Some((cells, index)) => {
+                    items.remove(index);
+                    DifferenceKind::Changed { cells }
+                }
+                None => self.unpaired(run, None, Some(record), matcher),
+            };
+            differences.push(difference(record, kind));
+        }
+        for item in items {
+            differences
+                .push(difference(&item.sample, self.unpaired(run, Some(item), None, matcher)));
+        }
+        differences.retain(|it| it.kind != DifferenceKind::Changed { cells: Vec::new() });
+        differences
+    }
+
+    /// What it means that only the pattern or only the run has a record.
+    fn unpaired(
+        &self,
+        run: Sample<'_>,
+        item: Option<&Item>,
+        record: Option<&Record>,
+        matcher: &mut Matcher<'_>,
+    ) -> DifferenceKind {
+        let Some(subject) = record.or(item.map(|it| &it.sample)) else {
+            return DifferenceKind::Kept;
+        };
+        let is_new = |it: &&Record| {
+            (it.source, &it.name, it.effect) == (subject.source, &subject.name, Effect::Inserted)
+        };
+        let count = run.records.iter().filter(is_new).count();
+        let serial_count = self.items.iter().map(|it| &it.sample).filter(is_new).count();
+        let deletes_it = |it: &Record| {
+            (&it.name, it.effect) == (&subject.name, Effect::Deleted)
+                && subject.key.iter().all(|name| it.fields[name] == subject.fields[name])
+        };
+        let is_deleted =
+            run.records.iter().chain(self.items.iter().map(|it| &it.sample)).any(deletes_it);
+        match (subject.effect, record) {
+            // The other side has no values to compare, and its deletion is a difference already.
+            (Effect::Updated, _) if is_deleted => DifferenceKind::Changed { cells: Vec::new() },
+            (Effect::Updated, _) => DifferenceKind::Changed { cells: cells(item, record, matcher) },
+            (Effect::Inserted, Some(_)) => DifferenceKind::Extra { count, serial_count },
+            (Effect::Inserted, None) => DifferenceKind::Missing { count, serial_count },
+            (Effect::Deleted, Some(_)) => DifferenceKind::Deleted,
+            (Effect::Deleted, None) => DifferenceKind::Kept,
+        }
+    }
+}
+
+/// Whether both may be the same row: one of the seed with the same key, or any two new ones.
+fn is_twin(item: &Item, record: &Record, matcher: &Matcher<'_>) -> bool {
+    let mut lenient =
+        Matcher { clock: matcher.clock, variables: matcher.variables, renaming: None };
+    let sample = &item.sample;
+    let mut key = item.columns().filter(|(name, _)| sample.key.contains(name));
+    (sample.source, &sample.name, sample.effect) == (record.source, &record.name, record.effect)
+        && record.effect != Effect::Deleted
+        && key.all(|(name, shape)| {
+            record.effect == Effect::Inserted || lenient.matches(shape, &record.fields[name])
+        })
+}
+
+fn difference(record: &Record, kind: DifferenceKind) -> Difference {
+    let is_changed = matches!(kind, DifferenceKind::Changed { .. });
+    let row = record.fields().filter(|(name, _)| !is_changed || record.key.contains(name));
+    Difference {
+        source: record.source,
+        name: record.name.clone(),
+        row: row
+            .filter(|(_, it)| !it.is_null())
+            .map(|(name, it)| (name.clone(), text(it)))
+            .collect(),
+        kind,
+        is_unkeyed_call: matches!(record.source, Source::Call | Source::Email)
+            && !record.has_idempotency_key,
+    }
+}
+
+/// The cells in which two versions of a row differ. What an update lacks is as in the seed.
+fn cells(item: Option<&Item>, record: Option<&Record>, matcher: &mut Matcher<'_>) -> Vec<Cell> {
+    let records = || record.into_iter().chain(item.map(|it| &it.sample));
+    let mut columns: Vec<&String> =
+        records().flat_map(Record::fields).map(|(name, _)| name).collect();
+    columns.sort();
+    columns.dedup();
+    let seeded = records().next().map_or(&Value::Null, |it| &it.seeded);
+    let mark = matcher.mark();
+    let mut cells = Vec::new();
+    for column in columns {
+        let value_of = |record: Option<&'_ Record>| {
+            record.and_then(|it| it.fields.get(column)).unwrap_or(&seeded[column]).clone()
+        };
+        let sample = value_of(item.map(|it| &it.sample));
+        let shape = item.and_then(|it| it.columns().find(|(name, _)| *name == column));
+        let literal = Shape::Literal(sample.clone());
+        let shape = shape.map_or(&literal, |(_, shape)| shape);
+        let mut leaves = Vec::new();
+        compare(shape, &value_of(record), &sample, String::new(), matcher, &mut leaves);
+        cells.extend(leaves.into_iter().map(|(path, [value, serial_value])| Cell {
+            column: column.clone(),
+            path,
+            value,
+            serial_value,
+        }));
+    }
+    matcher.undo(mark);
+    cells
+}
+
+/// Adds the innermost paths at which a value differs from its shape, each with both values.
+fn compare(
+    shape: &Shape,
+    value: &Value,
+    sample: &Value,
+    path: String,
+    matcher: &mut Matcher<'_>,
+    leaves: &mut Vec<(String, [String; 2])>,
+) {
+    if matcher.matches(shape, value) {
+        return;
+    }
+    let mut descend = |shape: Option<&Shape>, value: &Value, sample: &Value, path| {
+        let literal = Shape::Literal(sample.clone());
+        compare(shape.unwrap_or(&literal), value, sample, path, matcher, leaves);
+    };
+    match (shape, value, sample) {
+        (Shape::Literal(_) | Shape::Object(_), Value::Object(own), Value::Object(other)) => {
+            for name in own.keys().chain(other.keys().filter(|name| !own.contains_key(*name))) {
+                let member =
+                    if let Shape::Object(members) = shape { members.get(name) } else { None };
+                descend(member, &value[name], &sample[name], format!("{path}.{name}"));
+            }
+        }
+        (Shape::Array(shapes), Value::Array(own), Value::Array(other))
+            if own.len() == other.len() =>
+        {
+            for (index, shape) in shapes.iter().enumerate() {
+                descend(Some(shape), &own[index], &other[index], format!("{path}[{index}]"));
+            }
+        }
+        _ => leaves.push((path, matcher.contrast(shape, value, sample))),
+    }
+}

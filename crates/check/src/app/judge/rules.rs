@@ -1,0 +1,318 @@
+//! Judges the outcome of a run against the serial runs, which define the correct ones.
+
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeSet;
+
+use serde_json::Value;
+
+use crate::{
+    app::{
+        judge::{
+            comparison::{
+                difference::{Cell, Difference, DifferenceKind},
+                pattern::{Pattern, Sample},
+                record::{Effect, Record, Source, text},
+                shape,
+            },
+            outcome::{Outcome, UnhandledError},
+            verdict::Verdict,
+        },
+        run::replay_flag::{A, B, WORKER, letter},
+        search::explorer::Plan,
+    },
+    engine::scheduler::Role,
+};
+
+/// Further runs of one order teach little.
+const SAMPLES_MAX: usize = 40;
+
+/// One outcome of a serial order. Chance may give an order several.
+#[derive(Clone)]
+pub(crate) struct Reference {
+    pub plan: Plan,
+    pub samples: Vec<Outcome>,
+    pub pattern: Pattern,
+}
+
+impl Reference {
+    pub(crate) fn succeeded(&self) -> &BTreeSet<Role> {
+        &self.samples[0].succeeded
+    }
+
+    /// Whether both operations run.
+    pub(crate) fn is_complete(&self) -> bool {
+        [A, B].iter().all(|role| self.plan.order.contains(role))
+    }
+}
+
+/// What is wrong with a run.
+#[derive(Debug, Clone)]
+pub(crate) struct Harm {
+    pub verdict: Verdict,
+    pub differences: Vec<Difference>,
+    /// The serial order that the differences are relative to, and which operations succeed in it.
+    pub nearest: Plan,
+    pub serial_successes: BTreeSet<Role>,
+}
+
+impl Harm {
+    fn new(verdict: Verdict, differences: Vec<Difference>, nearest: &Reference) -> Self {
+        let serial_successes = nearest.succeeded().clone();
+        Self { verdict, differences, nearest: nearest.plan.clone(), serial_successes }
+    }
+
+    /// What differs, as values of `--ignore`.
+    pub(crate) fn subjects(&self) -> BTreeSet<String> {
+        let named = self.differences.iter().filter(|it| it.source != Source::Reply);
+        named.flat_map(Difference::subjects).collect()
+    }
+
+    /// Whether the harm of another run has the same verdict, and shares a subject with this one.
+    pub(crate) fn recurs_in(&self, other: &Self) -> bool {
+        let subjects = self.subjects();
+        other.verdict == self.verdict
+            && (subjects.is_empty() || !other.subjects().is_disjoint(&subjects))
+    }
+
+    /// Whether these earlier harms include all of this one.
+    pub(crate) fn is_covered_by<'a>(&self, earlier: impl Iterator<Item = &'a Self>) -> bool {
+        let same: Vec<&Self> = earlier.filter(|it| it.verdict == self.verdict).collect();
+        let known: BTreeSet<String> = same.iter().flat_map(|it| it.subjects()).collect();
+        let is_known = |it: &String| {
+            known.contains(it)
+                || it.rsplit_once('.').is_some_and(|(table, _)| known.contains(table))
+        };
+        !same.is_empty() && self.subjects().iter().all(is_known)
+    }
+}
+
+#[derive(Clone, Default)]
+pub(crate) struct Judge {
+    pub references: Vec<Reference>,
+    errors: BTreeSet<UnhandledError>,
+}
+
+impl Judge {
+    /// Adds the outcome of a serial run. Returns whether its order has not had such an outcome.
+    pub(crate) fn add(&mut self, plan: &Plan, outcome: &Outcome) -> bool {
+        self.errors.extend(outcome.errors.values().cloned());
+        for reference in &mut self.references {
+            if reference.plan != *plan || *reference.succeeded() != outcome.succeeded {
+                continue;
+            }
+            let samples = reference.samples.iter().chain([outcome]).map(Outcome::sample);
+            if let Some(pattern) = Pattern::learn(&samples.collect::<Vec<_>>()) {
+                if reference.samples.len() < SAMPLES_MAX {
+                    reference.pattern = pattern;
+                    reference.samples.push(outcome.clone());
+                }
+                return false;
+            }
+        }
+        let reference =
+            |pattern| Reference { plan: plan.clone(), samples: vec![outcome.clone()], pattern };
+        self.references.extend(Pattern::learn(&[outcome.sample()]).map(reference));
+        true
+    }
+
+    /// Whether one serial order gives outcomes that differ in more than generated values.
+    pub(crate) fn depends_on_chance(&self) -> bool {
+        let plans: BTreeSet<&Plan> = self.references.iter().map(|it| &it.plan).collect();
+        plans.len() < self.references.len()
+            || self.references.iter().any(|it| it.pattern.has_random_key())
+    }
+
+    /// Whether a harm is only in cells that vary by chance. Their serial values may share a part by
+    /// accident, as compressed sessions do.
+    pub(crate) fn is_in_uncompared_cells(&self, harm: &Harm) -> bool {
+        let references = self.references.iter().filter(|it| it.plan == harm.nearest);
+        let uncompared: Vec<_> = references.flat_map(|it| it.pattern.uncompared()).collect();
+        let is_uncompared = |difference: &Difference| match &difference.kind {
+            DifferenceKind::Changed { cells } => {
+                cells.iter().all(|cell| uncompared.iter().any(|it| it.is(difference, cell)))
+            }
+            _ => false,
+        };
+        !harm.differences.is_empty() && harm.differences.iter().all(is_uncompared)
+    }
+
+    /// The references with the same successes. A serial run with one operation allows the other one
+    /// to abort, as in optimistic locking, or to skip its turn.
+    fn peers<'a>(&'a self, outcome: &'a Outcome) -> impl Iterator<Item = &'a Reference> {
+        let active = &outcome.succeeded - &outcome.skipped;
+        let is_peer =
+            move |it: &&Reference| [&outcome.succeeded, &active].contains(&it.succeeded());
+        self.references.iter().filter(is_peer)
+    }
+
+    /// The serial orders that could match if their generated values were known.
+    pub(crate) fn unlearned(&self, outcome: &Outcome) -> Vec<Plan> {
+        let peers = self.peers(outcome).filter(|it| it.samples.len() < 2);
+        let mut plans: Vec<Plan> = peers.map(|it| it.plan.clone()).collect();
+        plans.dedup();
+        plans
+    }
+
+    /// The serial orders in which the same operations succeed.
+    pub(crate) fn peer_plans(&self, outcome: &Outcome) -> BTreeSet<Plan> {
+        self.peers(outcome).map(|it| it.plan.clone()).collect()
+    }
+
+    /// The worst comes first.
+    pub(crate) fn judge(&self, outcome: &Outcome) -> Vec<Harm> {
+        let peers = self.peers(outcome);
+        let matching: Vec<&Reference> =
+            peers.filter(|it| it.pattern.matches(outcome.sample(), false)).collect();
+        let did_nothing =
+            outcome.succeeded.is_subset(&outcome.skipped) && outcome.effects().next().is_none();
+        let is_serial = did_nothing || !matching.is_empty();
+        let Some(any) = matching.first().copied().or(self.references.first()) else {
+            return Vec::new();
+        };
+        let has_new_error = outcome.errors.values().any(|it| !self.errors.contains(it));
+        let verdict = if !is_serial && outcome.has_expired_lease {
+            Verdict::LeaseExpired
+        } else if !is_serial && outcome.succeeded.len() == 2 {
+            Verdict::Race
+        } else if outcome.violation.is_some() {
+            Verdict::Invariant
+        } else if !is_serial {
+            Verdict::Leftover
+        } else if outcome.has_deadlock {
+            Verdict::Deadlock
+        } else if has_new_error {
+            Verdict::Error
+        } else {
+            return self
+                .wrong_reply(outcome, &matching)
+                .into_iter()
+                .chain(stale_cache(outcome, &matching))
+                .collect();
+        };
+        let complete = self.references.iter().find(|it| it.is_complete()).unwrap_or(any);
+        vec![if is_serial {
+            Harm::new(verdict, Vec::new(), complete)
+        } else {
+            self.nearest(verdict, outcome, any)
+        }]
+    }
+
+    fn nearest(&self, verdict: Verdict, outcome: &Outcome, any: &Reference) -> Harm {
+        let is_eligible =
+            |it: &&Reference| it.is_complete() || *it.succeeded() == outcome.succeeded;
+        let harms = self.references.iter().filter(is_eligible).map(|reference| {
+            let differences = reference.pattern.differences(outcome.sample(), false);
+            let weight: usize = differences.iter().map(Difference::weight).sum();
+            let distance =
+                (*reference.succeeded() != outcome.succeeded, reference.samples.len() < 2, weight);
+            (distance, Harm::new(verdict, differences, reference))
+        });
+        let nearest = harms.min_by_key(|(distance, _)| *distance);
+        nearest.map_or_else(|| Harm::new(verdict, Vec::new(), any), |(_, harm)| harm)
+    }
+
+    fn wrong_reply(&self, outcome: &Outcome, matching: &[&Reference]) -> Option<Harm> {
+        let is_of = |reply: &Record, roles: &BTreeSet<Role>| {
+            roles.iter().any(|it| letter(*it) == reply.name)
+        };
+        let mut replies = outcome.records.iter().filter(|it| it.source == Source::Reply);
+        // Code that sees a conflict may say so, in words that no serial run needs.
+        let is_aware = |reply: &Record| {
+            is_of(reply, &outcome.contended)
+                && !self.references.iter().any(|it| it.pattern.knows_reply(reply, outcome.clock))
+        };
+        if !outcome.skipped.is_empty()
+            || replies.any(is_aware)
+            || matching.iter().any(|it| it.pattern.matches(outcome.sample(), true))
+        {
+            return None;
+        }
+        let harms = matching.iter().map(|it| {
+            Harm::new(Verdict::Reply, it.pattern.differences(outcome.sample(), true), it)
+        });
+        harms.filter(|it| !it.differences.is_empty()).min_by_key(|it| it.differences.len())
+    }
+
+    /// Judges an operation that ran twice, against the runs of A alone. After a fault, no code can
+    /// prevent both the loss and the repetition of a call without an idempotency key.
+    pub(crate) fn judge_retry(&self, outcome: &Outcome, has_fault: bool) -> Option<Harm> {
+        let once =
+            || self.references.iter().filter(|it| it.plan.order.contains(&A) && !it.is_complete());
+        if once().any(|it| it.pattern.matches(outcome.sample(), false)) {
+            return None;
+        }
+        let harms = once().map(|reference| {
+            let mut differences = reference.pattern.differences(outcome.sample(), false);
+            let is_unavoidable = |it: &Difference| has_fault && it.is_unkeyed_call;
+            if differences.iter().all(is_unavoidable) && !differences.is_empty() {
+                return Harm::new(Verdict::Repeat, differences, reference);
+            }
+            differences.sort_by_key(is_unavoidable);
+            Harm::new(Verdict::Retry, differences, reference)
+        });
+        harms.min_by_key(|it| it.differences.len())
+    }
+
+    /// The seeded values that the two serial orders leave different, although all operations succeed.
+    pub(crate) fn order_dependence(&self) -> Option<Harm> {
+        let first = |role: Role| {
+            let starts =
+                |it: &&Reference| it.plan.order.iter().find(|it| **it != WORKER) == Some(&role);
+            self.references.iter().filter(|it| it.succeeded().len() == 2).find(starts)
+        };
+        let (one, other) = first(A).zip(first(B)).filter(|_| !self.depends_on_chance())?;
+        let run = &other.samples[0];
+        let updates: Vec<&Record> = one.samples[0]
+            .effects()
+            .chain(run.effects())
+            .filter(|it| it.effect == Effect::Updated)
+            .collect();
+        let is_seeded = |difference: &Difference| {
+            let has_key = |it: &Record| {
+                difference.row.iter().all(|(name, value)| text(&it.fields[name]) == *value)
+            };
+            matches!(difference.kind, DifferenceKind::Changed { .. })
+                && updates.iter().any(|it| it.name == difference.name && has_key(it))
+        };
+        let sample: Sample<'_> = run.sample();
+        let mut differences = one.pattern.differences(sample, false);
+        differences.retain(is_seeded);
+        let differs = !differences.is_empty() && !one.pattern.matches(sample, false);
+        differs.then(|| Harm::new(Verdict::Order, differences, one))
+    }
+}
+
+/// A key that is missing is a cache miss, so only values that both runs have are compared.
+fn stale_cache(outcome: &Outcome, matching: &[&Reference]) -> Option<Harm> {
+    let mut nearest = None;
+    let mut differences = Vec::new();
+    for (key, value) in &outcome.keys {
+        let values = matching.iter().map(|reference| {
+            let samples =
+                reference.samples.iter().filter_map(|it| Some((it.keys.get(key)?, it.clock)));
+            (*reference, samples.collect::<Vec<(&Value, _)>>())
+        });
+        let values: Vec<_> = values.filter(|(_, samples)| !samples.is_empty()).collect();
+        if let Some((reference, samples)) = values.first()
+            && !values.iter().any(|(_, samples)| shape::resembles(value, outcome.clock, samples))
+        {
+            nearest = Some(*reference);
+            let cell = Cell {
+                column: String::new(),
+                path: String::new(),
+                value: text(value),
+                serial_value: text(samples[0].0),
+            };
+            differences.push(Difference {
+                source: Source::Redis,
+                name: String::from_utf8_lossy(&key.1).into_owned(),
+                row: Vec::new(),
+                kind: DifferenceKind::Changed { cells: vec![cell] },
+                is_unkeyed_call: false,
+            });
+        }
+    }
+    Some(Harm::new(Verdict::Cache, differences, nearest?))
+}

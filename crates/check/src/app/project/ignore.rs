@@ -1,0 +1,70 @@
+//! The tables, columns and outside calls that are not compared.
+
+use std::{collections::BTreeSet, sync::Arc};
+
+use crate::{
+    app::testbed::database::table::{self, Table},
+    engine::inconclusive::{Measured, inconclusive},
+};
+
+/// The most names of a list that are displayed.
+const LISTED_MAX: usize = 12;
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Ignored {
+    /// The values of `--ignore`.
+    names: Vec<String>,
+    /// The tables that the idle workers write, as words of a statement.
+    heartbeats: BTreeSet<String>,
+}
+
+impl Ignored {
+    pub(crate) fn new(names: &[String], heartbeats: BTreeSet<String>) -> Self {
+        Self { names: names.iter().map(|it| it.trim().to_owned()).collect(), heartbeats }
+    }
+
+    /// Whether a table, or a kind of outside call, is ignored as a whole.
+    pub(crate) fn has(&self, name: &str) -> bool {
+        self.names.iter().any(|it| it.eq_ignore_ascii_case(name))
+            || self.heartbeats.contains(&table::word(name))
+    }
+
+    pub(crate) fn has_column(&self, table: &str, column: &str) -> bool {
+        let name = format!("{table}.{column}");
+        self.names.iter().any(|it| it.eq_ignore_ascii_case(&name))
+    }
+
+    /// Like [`Self::has`], for a table as a word of a statement.
+    pub(crate) fn has_word(&self, word: &str) -> bool {
+        self.heartbeats.contains(word) || self.names.iter().any(|it| table::word(it) == word)
+    }
+
+    /// Rejects a name that is no table, no column and no outside call.
+    pub(crate) fn check(&self, tables: &[Arc<Table>]) -> Measured<()> {
+        let find = |name: &str| tables.iter().find(|it| it.name.eq_ignore_ascii_case(name));
+        let is_call = |name: &str| name.contains(" /") || name.split('.').next() == Some("email");
+        for name in self.names.iter().filter(|it| find(it).is_none() && !is_call(it)) {
+            let split = name.rsplit_once('.').and_then(|(table, it)| Some((find(table)?, it)));
+            let Some((table, column)) = split else {
+                let known = list(tables.iter().map(|it| it.name.clone()).collect());
+                return inconclusive(format!(
+                    "--ignore {name} names no table. The tables are {known}"
+                ));
+            };
+            if !table.columns.iter().any(|it| it.name.eq_ignore_ascii_case(column)) {
+                let known = list(table.columns.iter().map(|it| it.name.clone()).collect());
+                return inconclusive(format!(
+                    "--ignore {name} names no column. The columns are {known}"
+                ));
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Joins the first few items, and counts the others.
+pub(crate) fn list(mut items: Vec<String>) -> String {
+    let more = items.len().saturating_sub(LISTED_MAX);
+    items.truncate(LISTED_MAX);
+    items.join(", ") + &if more > 0 { format!(" and {more} more") } else { String::new() }
+}

@@ -1,0 +1,68 @@
+//! What the user's processes send while no operation runs: polls, heartbeats, and late work.
+
+use std::collections::BTreeMap;
+
+use tokio::time::{Duration, Instant};
+
+use crate::app::statement::{parsed::Statement, reply::Reply};
+
+/// The most different statements that are remembered.
+const STATEMENTS_MAX: usize = 1_000;
+const BURST_MAX: Duration = Duration::from_millis(900);
+
+/// A statement, with every time that it was sent outside of a schedule.
+#[derive(Debug, Clone)]
+pub(crate) struct IdleStatement {
+    pub statement: Statement,
+    first_at: Instant,
+    pub last_at: Instant,
+    /// The longest time in which one process sent it twice.
+    pub period: Option<Duration>,
+    /// When each slot last sent it.
+    pub sent_at: BTreeMap<usize, Instant>,
+    pub has_been_empty: bool,
+    /// How often it has found or changed something.
+    pub results: usize,
+}
+
+impl IdleStatement {
+    pub(crate) fn has_changed_something(&self) -> bool {
+        self.results > 0 && self.statement.may_change()
+    }
+
+    /// Whether it is repeated, and not merely sent a few times in a row at start-up.
+    pub(crate) fn is_periodic(&self) -> bool {
+        self.period.is_some() && self.last_at - self.first_at > BURST_MAX
+    }
+}
+
+/// By label.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct IdleLog(pub BTreeMap<u32, IdleStatement>);
+
+impl IdleLog {
+    pub(crate) fn record(&mut self, slot: usize, statement: &Statement) {
+        if self.0.len() >= STATEMENTS_MAX && !self.0.contains_key(&statement.label()) {
+            return;
+        }
+        let now = Instant::now();
+        let entry = self.0.entry(statement.label()).or_insert_with(|| IdleStatement {
+            statement: statement.clone(),
+            first_at: now,
+            last_at: now,
+            period: None,
+            sent_at: BTreeMap::new(),
+            has_been_empty: statement.is_blocking(),
+            results: 0,
+        });
+        entry.last_at = now;
+        entry.period = entry.period.max(entry.sent_at.insert(slot, now).map(|at| now - at));
+    }
+
+    pub(crate) fn record_reply(&mut self, label: u32, reply: &Reply) {
+        if let Some(entry) = self.0.get_mut(&label).filter(|_| !reply.is_error()) {
+            entry.has_been_empty |= reply.is_empty();
+            entry.results += usize::from(!reply.is_empty());
+        }
+    }
+}

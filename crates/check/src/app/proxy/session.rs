@@ -1,0 +1,264 @@
+//! One connection through a proxy, and how its statements pass the gate.
+
+use std::{mem, net::SocketAddr, sync::Arc};
+
+use crate::{
+    app::{
+        proxy::gate::{
+            Admission, Gate, Rewrite, STEPS_MAX, SessionId, Stage, Step, Tampering, Traffic,
+        },
+        statement::{
+            dialect::Dialect,
+            parsed::{Interior, Kind, Query, Statement},
+            reply::Reply,
+            sql_text::Sql,
+        },
+    },
+    engine::resp::Closed,
+};
+
+const PREAMBLE_MAX: usize = 3;
+
+pub(crate) struct Session {
+    pub gate: Gate,
+    /// `None` for the setup.
+    pub slot: Option<usize>,
+    /// The Redis database that it has selected.
+    pub database: u8,
+    id: Option<SessionId>,
+    /// Identifies the open transaction.
+    transaction: Option<usize>,
+    /// Whether the open transaction has steps other than polls.
+    has_steps: bool,
+    is_blocked: bool,
+    preamble: Vec<String>,
+    /// The run and the index of the step in progress.
+    step: Option<(usize, usize)>,
+    /// The label of the statement in progress, if that is in the idle log.
+    idle_label: Option<u32>,
+}
+
+impl Session {
+    pub(crate) fn open(gate: Gate, slot: Option<usize>) -> Self {
+        if let Some(slot) = slot {
+            gate.send_modify(|it| {
+                it.clients[slot].connections += 1;
+                it.clients[slot].accepted += 1;
+            });
+        }
+        Self {
+            gate,
+            slot,
+            database: 0,
+            id: None,
+            transaction: None,
+            has_steps: false,
+            is_blocked: false,
+            preamble: Vec::new(),
+            step: None,
+            idle_label: None,
+        }
+    }
+
+    pub(crate) fn identify(&mut self, id: SessionId) {
+        self.id = Some(id);
+    }
+
+    pub(crate) fn database_server(&self) -> Option<SocketAddr> {
+        self.gate.borrow().database
+    }
+
+    pub(crate) fn record_login(&self) {
+        self.gate.send_modify(|it| it.logins += 1);
+    }
+
+    pub(crate) fn record_refused_plaintext(&self) {
+        self.gate.send_modify(|it| it.has_refused_plaintext = true);
+    }
+
+    pub(crate) fn record_violation(&self, description: &str) {
+        self.gate.send_modify(|it| {
+            it.violation.get_or_insert_with(|| format!("the application {description}"));
+        });
+    }
+
+    pub(crate) fn in_transaction(&self) -> bool {
+        self.transaction.is_some()
+    }
+
+    /// `None` during the setup, whose statements are not looked at.
+    pub(crate) fn parse(&self, batch: &[Query], dialect: Dialect) -> Option<Statement> {
+        self.slot?;
+        let catalog = Arc::clone(self.gate.borrow().catalog.as_ref()?);
+        Some(Statement::sql(batch, dialect, &catalog))
+    }
+
+    pub(crate) fn rewrite(&self) -> Option<Rewrite> {
+        self.gate.borrow().rewrite
+    }
+
+    /// The text to send instead of this one, while a fix is tried.
+    pub(crate) fn rewritten(&self, text: &[u8], dialect: Dialect) -> Option<String> {
+        let Rewrite::ForUpdate(label) = self.rewrite()? else { return None };
+        let text = str::from_utf8(text).ok()?;
+        let statement = self.parse(&[(text.to_owned(), Vec::new())], dialect)?;
+        (statement.label() == label).then(|| Sql::parse(text, dialect).with_clause("FOR UPDATE"))
+    }
+
+    /// Waits until the statement may be sent.
+    pub(crate) async fn hold(&mut self, statement: Option<Statement>) -> Result<(), Closed> {
+        let Some((slot, statement)) = self.slot.zip(statement) else { return Ok(()) };
+        match statement.kind {
+            Kind::Begin if self.preamble.len() < PREAMBLE_MAX => {
+                self.preamble.push(statement.text);
+                return Ok(());
+            }
+            Kind::Incidental | Kind::Begin => return Ok(()),
+            Kind::End if !self.has_steps => {
+                self.preamble.clear();
+                return Ok(());
+            }
+            _ => {}
+        }
+        let label = statement.label();
+        let is_blocking = statement.is_blocking();
+        let step = Step {
+            slot,
+            statement,
+            preamble: mem::take(&mut self.preamble),
+            session: self.id,
+            stage: Stage::Held,
+            reply: Reply::default(),
+            transaction: self.transaction,
+            request: None,
+            database: self.database,
+            is_poll: false,
+            tampering: None,
+        };
+        let mut admission = Admission::Free;
+        self.gate.send_modify(|it| admission = it.admit(step));
+        match admission {
+            Admission::Step(run, index) => self.step = Some((run, index)),
+            Admission::Idle => self.idle_label = Some(label),
+            Admission::Free => {}
+            Admission::Parked(generation) => {
+                self.gate.subscribe().wait_for(|it| it.generation != generation).await.ok();
+                return Err(Closed::Disconnected);
+            }
+        }
+        self.reach(Stage::Sent).await;
+        if self.must(Tampering::Discard) {
+            return Err(Closed::Disconnected);
+        }
+        self.count_blocked(is_blocking);
+        Ok(())
+    }
+
+    /// Whether its statements are steps at present.
+    pub(crate) fn is_scheduled(&self) -> bool {
+        self.slot.is_some_and(|slot| self.gate.borrow().clients[slot].is_scheduled)
+    }
+
+    /// Whether the scheduler wants this done to the step in progress.
+    pub(crate) fn must(&self, tampering: Tampering) -> bool {
+        self.inspect(|step| step.tampering == Some(tampering))
+    }
+
+    /// Whether the statement in progress is a step at which a schedule can pause.
+    pub(crate) fn is_pausable(&self) -> bool {
+        self.inspect(|step| !step.is_poll)
+    }
+
+    /// Records the end of an exchange with the server, and waits until the client may see it.
+    pub(crate) async fn finish(
+        &mut self,
+        reply: Reply,
+        in_transaction: bool,
+    ) -> Result<(), Closed> {
+        let is_lost = self.must(Tampering::LoseReply);
+        self.count_transaction(in_transaction && (self.has_steps || self.is_pausable()));
+        self.count_blocked(false);
+        let idle = self.slot.zip(self.idle_label.take());
+        let mut transaction = self.transaction;
+        self.gate.send_if_modified(|it| {
+            if in_transaction && transaction.is_none() {
+                it.transactions += 1;
+                transaction = Some(it.transactions);
+            }
+            if let Some((slot, label)) = idle {
+                it.idle_log(slot).record_reply(label, &reply);
+            }
+            idle.is_some()
+        });
+        self.transaction = transaction.filter(|_| in_transaction);
+        self.update_step(|step| {
+            let has_committed = step.statement.interior == Interior::Closed && !in_transaction;
+            step.transaction = transaction.filter(|_| !has_committed);
+            step.reply = reply;
+            step.stage = Stage::Answered;
+        });
+        self.reach(Stage::Delivered).await;
+        self.step = None;
+        if is_lost { Err(Closed::Disconnected) } else { Ok(()) }
+    }
+
+    fn count_transaction(&mut self, has_steps: bool) {
+        let had_steps = mem::replace(&mut self.has_steps, has_steps);
+        if let Some(slot) = self.slot.filter(|_| had_steps != has_steps) {
+            self.gate.send_modify(|it| count(&mut it.clients[slot].transactions, has_steps));
+        }
+    }
+
+    fn count_blocked(&mut self, is_blocked: bool) {
+        let was_blocked = mem::replace(&mut self.is_blocked, is_blocked);
+        if let Some(slot) = self.slot.filter(|_| was_blocked != is_blocked) {
+            self.gate.send_modify(|it| count(&mut it.clients[slot].blocked, is_blocked));
+        }
+    }
+
+    fn inspect(&self, test: impl FnOnce(&Step) -> bool) -> bool {
+        let traffic = self.gate.borrow();
+        self.step.is_some_and(|(run, index)| traffic.run == run && test(&traffic.steps[index]))
+    }
+
+    fn update_step(&self, update: impl FnOnce(&mut Step)) {
+        if let Some((run, index)) = self.step {
+            self.gate.send_modify(|it| {
+                if it.run == run {
+                    update(&mut it.steps[index]);
+                }
+            });
+        }
+    }
+
+    async fn reach(&self, stage: Stage) {
+        if let Some((run, index)) = self.step {
+            let is_reached = |it: &Traffic| it.run != run || it.steps[index].stage >= stage;
+            self.gate.subscribe().wait_for(is_reached).await.ok();
+        }
+    }
+}
+
+fn count(counter: &mut usize, is_up: bool) {
+    *counter = if is_up { *counter + 1 } else { *counter - 1 };
+}
+
+impl Drop for Session {
+    fn drop(&mut self) {
+        self.update_step(|step| {
+            if step.stage < Stage::Answered {
+                step.reply = Reply::error("the connection was closed", None);
+            }
+            step.stage = step.stage.max(Stage::Answered);
+        });
+        self.count_transaction(false);
+        self.count_blocked(false);
+        let Some(slot) = self.slot else { return };
+        self.gate.send_modify(|it| {
+            it.clients[slot].connections -= 1;
+            if let Some(SessionId::Sql(id)) = self.id.filter(|_| it.closed.len() < STEPS_MAX) {
+                it.closed.push(id);
+            }
+        });
+    }
+}

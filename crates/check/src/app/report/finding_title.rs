@@ -1,0 +1,276 @@
+//! Puts the harm of a finding into words.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    app::{
+        judge::{
+            comparison::{
+                difference::{Cell, Difference, DifferenceKind},
+                record::Source,
+            },
+            outcome::UnhandledError,
+            verdict::{Severity, Verdict},
+        },
+        project::ignore::list,
+        report::content::{DifferenceContent, Excerpt},
+        run::{
+            cast::Cast,
+            history::Run,
+            replay_flag::{A, B, FaultKind, letter},
+        },
+        search::findings::Finding,
+        testbed::database::{login::Login, table},
+    },
+    engine::{resp::shorten, scheduler::Role},
+};
+use locklab_report::counted;
+
+/// The most characters of a value that are displayed, and how many precede its first difference.
+const VALUE_MAX: usize = 36;
+const LEAD: usize = 10;
+const COLUMNS_MAX: usize = 3;
+const OUTPUT_LINES_MAX: usize = 40;
+
+/// Outside calls come first, and then the tables of the conflict.
+pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
+    let steps = finding.diagnosis.culprits.iter().map(|it| &finding.run.steps[*it].statement);
+    let tables: BTreeSet<&String> = steps.flat_map(|it| &it.tables).collect();
+    let contrast = match finding.harm.verdict {
+        Verdict::Retry | Verdict::Repeat => "after one run",
+        Verdict::Order => "with A first",
+        _ => "one after the other",
+    };
+    let mut differences = finding.harm.differences.clone();
+    differences
+        .sort_by_key(|it| (it.source == Source::Table, !tables.contains(&table::word(&it.name))));
+    let mut contents: Vec<DifferenceContent> = Vec::new();
+    for difference in differences {
+        let text = describe(&difference, contrast);
+        if !contents.iter().any(|it| it.text == text) {
+            contents.push(DifferenceContent { text, difference });
+        }
+    }
+    contents
+}
+
+fn describe(difference: &Difference, contrast: &str) -> String {
+    let name = shorten(&difference.name, 60);
+    let values = difference.row.iter().filter(|(_, it)| !it.is_empty()).take(COLUMNS_MAX);
+    let row = values
+        .map(|(column, it)| format!("{column}={}", shorten(it, 20)))
+        .collect::<Vec<_>>()
+        .join(", ");
+    match &difference.kind {
+        DifferenceKind::Extra { count, serial_count }
+        | DifferenceKind::Missing { count, serial_count } => {
+            let counted = |one, many| counted(*count as u64, one, many);
+            match difference.source {
+                Source::Call => format!(
+                    "{name} was called {}; {contrast}, {serial_count}",
+                    counted("time", "times")
+                ),
+                Source::Email => format!(
+                    "{} sent; {contrast}, {serial_count}",
+                    counted("email was", "emails were")
+                ),
+                _ => format!(
+                    "{name} has {}; {contrast}, {serial_count}",
+                    counted("new row", "new rows")
+                ),
+            }
+        }
+        DifferenceKind::Deleted => format!("{name} lost its row ({row}); {contrast}, it stays"),
+        DifferenceKind::Kept => format!("{name} still has its row ({row}); {contrast}, it is gone"),
+        DifferenceKind::Changed { cells } => {
+            let cell = |cell: &Cell| {
+                let [value, serial] = excerpts(&cell.value, &cell.serial_value);
+                let Cell { column, path, .. } = cell;
+                let place = match difference.source {
+                    Source::Table if row.is_empty() => format!("{name}.{column}{path}"),
+                    Source::Table => format!("{name}.{column}{path} ({row})"),
+                    Source::Reply if column == "body" && path.is_empty() => {
+                        format!("{name}'s reply")
+                    }
+                    Source::Reply => format!(
+                        "{}{path} in {name}'s reply",
+                        if path.is_empty() { column } else { "" }
+                    ),
+                    Source::Redis => format!("the Redis key {name}"),
+                    Source::Call | Source::Email => format!("{column}{path} of {name}"),
+                };
+                format!("{place} is {value}; {contrast}, {serial}")
+            };
+            let more = match cells.len() {
+                ..=2 => String::new(),
+                count => format!(
+                    ". {}",
+                    counted(count as u64 - 2, "more value differs", "more values differ")
+                ),
+            };
+            cells.iter().take(2).map(cell).collect::<Vec<_>>().join(". ") + &more
+        }
+    }
+}
+
+/// Both values around their first difference, as literals.
+fn excerpts(one: &str, other: &str) -> [String; 2] {
+    let shared = one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    let is_long = [one, other].iter().any(|it| it.chars().count() > VALUE_MAX);
+    let skipped = if is_long { shared.saturating_sub(LEAD) } else { 0 };
+    [one, other].map(|value| {
+        let rest: String = value.chars().skip(skipped).collect();
+        let is_bare = value.parse::<f64>().is_ok()
+            || value == "NULL"
+            || value.starts_with("now ")
+            || value.starts_with("a value of");
+        let text = format!("{}{}", if skipped > 0 { "…" } else { "" }, shorten(&rest, VALUE_MAX));
+        if is_bare { text } else { format!("'{text}'") }
+    })
+}
+
+/// The verdict, the first difference, and which operations succeeded.
+pub(super) fn title(
+    finding: &Finding,
+    cast: &Cast<'_>,
+    differences: &[DifferenceContent],
+) -> String {
+    let Finding { harm, run, severity, .. } = finding;
+    let first = differences.first().map(|it| it.text.clone());
+    let failed = [A, B].into_iter().find(|it| !run.outcome.succeeded.contains(it));
+    let name = |role: Option<Role>| role.map(|it| cast.title(it)).unwrap_or_default();
+    let refused = [A, B].into_iter().find(|it| !harm.serial_successes.contains(it));
+    let both = format!("both succeeded, but one after the other, {} is refused", name(refused));
+    let (label, text) = match harm.verdict {
+        Verdict::Race | Verdict::LeaseExpired => {
+            let label =
+                if harm.verdict == Verdict::Race { "Race" } else { "Race after a lock expired" };
+            let text = match (first, refused) {
+                (Some(first), Some(_)) if failed.is_none() => format!("{both}. {first}"),
+                (Some(first), _) => first,
+                (None, _) => both,
+            };
+            (label, text)
+        }
+        Verdict::Invariant if run.plan.pauses.is_empty() && run.fault.is_none() => {
+            ("Invariant", "a query of --invariant returns rows even without concurrency".to_owned())
+        }
+        Verdict::Invariant => {
+            ("Invariant", "a query of --invariant returns rows after this schedule".to_owned())
+        }
+        Verdict::Leftover => (
+            "Leftover",
+            format!(
+                "{} failed, and {}",
+                name(failed),
+                first.unwrap_or_else(|| "no serial order ends so".to_owned())
+            ),
+        ),
+        Verdict::Deadlock => ("Deadlock", format!("the database aborted {}", name(failed))),
+        Verdict::Error => {
+            let (role, error) = run
+                .outcome
+                .errors
+                .last_key_value()
+                .map_or((None, String::new()), |(role, it)| (Some(*role), it.to_string()));
+            let steps = role.into_iter().flat_map(|role| run.steps_of(role));
+            // The class of an exception already says what happened.
+            let is_named = matches!(
+                run.outcome.errors.values().next_back(),
+                Some(UnhandledError::Exception(_))
+            );
+            let conflict =
+                steps.filter_map(|it| it.reply.conflict()).next_back().filter(|_| !is_named);
+            let cause = conflict.map(|it| format!(" after {it}")).unwrap_or_default();
+            ("Error", format!("{} ended with {error}{cause}, which no serial run does", name(role)))
+        }
+        Verdict::Retry | Verdict::Repeat => {
+            let occasion = match run.fault.map(|it| it.kind) {
+                Some(FaultKind::Crash) => "after a crash and a retry",
+                Some(_) => "after a lost reply and a retry",
+                None => "after two runs",
+            };
+            ("Retry", format!("{occasion}, {}", first.unwrap_or_default()))
+        }
+        Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
+        Verdict::Reply => ("Reply", first.unwrap_or_default()),
+        Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),
+    };
+    let pair =
+        cast.names().filter(|_| cast.is_retry || !text.contains(" (A)") && !text.contains(" (B)"));
+    let pair = pair
+        .map(|[a, b]| if a == b { format!(" in {a}") } else { format!(" between {a} and {b}") })
+        .unwrap_or_default();
+    match severity {
+        Severity::Failure => format!("{label}{pair}: {text}."),
+        Severity::Warning => format!("Warning ({}){pair}: {text}.", harm.verdict),
+        Severity::Note => format!("Note ({}){pair}: {text}.", harm.verdict),
+    }
+}
+
+/// The rows that violate an invariant, and the output of each operation that failed.
+pub(super) fn evidence(run: &Run, cast: &Cast<'_>, login: &Login) -> Vec<Excerpt> {
+    let mut excerpts = Vec::new();
+    if let Some(violation) = &run.outcome.violation {
+        let row = |row: &Vec<Option<String>>| {
+            list(row.iter().map(|it| shorten(it.as_deref().unwrap_or("NULL"), 40)).collect())
+        };
+        excerpts.push(Excerpt {
+            title: violation.query.clone(),
+            lines: violation.rows.iter().map(row).collect(),
+        });
+    }
+    for (role, ending) in run
+        .endings
+        .iter()
+        .filter(|(role, it)| !it.has_succeeded || run.outcome.errors.contains_key(role))
+    {
+        let exchange = run.exchanges_of(*role).rfind(|it| it.status.is_none_or(|it| it >= 400));
+        let log = if run.outcome.errors.contains_key(role) { &*run.logs[*role] } else { "" };
+        let texts = if exchange.is_some() { [log, ""] } else { [&*ending.stdout, &ending.stderr] };
+        let mut lines: Vec<String> = texts
+            .into_iter()
+            .flat_map(str::lines)
+            .filter(|it| !it.trim().is_empty())
+            .map(|it| shorten(&login.mask(it), 300))
+            .collect();
+        lines.drain(..lines.len().saturating_sub(OUTPUT_LINES_MAX));
+        lines.extend(exchange.map(|it| it.describe()));
+        if !lines.is_empty() {
+            excerpts.push(Excerpt { title: format!("Output of {}", cast.title(*role)), lines });
+        }
+    }
+    excerpts
+}
+
+/// For example, "A succeeds, B fails".
+pub(super) fn successes(run: &Run) -> String {
+    let operations = run.plan.order.iter().filter(|it| run.endings.contains_key(it));
+    let text = |role: &Role| {
+        format!(
+            "{} {}",
+            letter(*role),
+            if run.outcome.succeeded.contains(role) { "succeeds" } else { "fails" }
+        )
+    };
+    operations.map(text).collect::<Vec<_>>().join(", ")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn long_values_are_shown_where_they_differ() {
+        let [one, other] =
+            ["7", "8"].map(|it| format!("{}hits:{it}{}", "a".repeat(200), "z".repeat(200)));
+        let [one, other] = excerpts(&one, &other);
+        assert!(
+            one.starts_with("'…aaaaahits:7zz")
+                && other.contains("hits:8")
+                && one.chars().count() < 42,
+            "{one}"
+        );
+        assert_eq!(excerpts("4", "paid"), ["4", "'paid'"]);
+    }
+}

@@ -1,0 +1,157 @@
+//! The member `parts` of the JSON, whose checks also decide the exit code. Scripts select its items
+//! by the ids of `ids.txt`.
+
+use serde_json::json;
+
+use crate::app::{
+    judge::verdict::{Severity, Verdict},
+    project::settings::Project,
+    proxy::gate::OPERATION_SLOTS,
+    report::{
+        content::{Conclusion, Content, Fact, FindingContent, FixStatus, Line},
+        finding_title,
+    },
+    run::replay_flag::letter,
+    search::{findings::Finding, pairs::Check},
+};
+use locklab_report::{Part, counted};
+
+pub(super) const CHECKABLE: &str = "the application can be checked";
+
+pub(super) fn of(check: &Check<'_>, content: &Content) -> Vec<Part> {
+    let findings = check.findings().into_iter().map(|(_, it)| it).zip(&content.findings);
+    let failures: Vec<(&Finding, &FindingContent)> =
+        findings.filter(|(it, _)| it.severity == Severity::Failure).collect();
+    let project = check.context.project;
+    let mut verdict = Part::new("Verdict");
+    for (finding, content) in &failures {
+        let fix = content.fix.as_ref().filter(|it| it.status != FixStatus::Refuted);
+        let fix = fix.map(|it| format!(" {}: {}", it.status, it.text)).unwrap_or_default();
+        verdict.check(
+            claim(content.id),
+            format!("{}.{fix}", finding_title::successes(&finding.run)),
+            false,
+        );
+    }
+    match (content.result, &content.reason) {
+        (Conclusion::Inconclusive, Some(reason)) => verdict.unknown(CHECKABLE, reason),
+        (Conclusion::Pass, _) => add_passes(&mut verdict, project, content),
+        _ => {}
+    }
+    let mut parts = vec![verdict];
+    parts.extend(failures.into_iter().map(|(finding, content)| failure(finding, content)));
+    parts.push(scope(Some(project), &content.facts));
+    parts
+}
+
+pub(super) fn unchecked(project: Option<&Project>, reason: &str, facts: &[Fact]) -> Vec<Part> {
+    let mut verdict = Part::new("Verdict");
+    verdict.unknown(CHECKABLE, reason);
+    vec![verdict, scope(project, facts)]
+}
+
+/// No schedule makes a key expire, so that is never reported as passed.
+fn add_passes(part: &mut Part, project: &Project, content: &Content) {
+    let schedules = counted(
+        content.pairs.iter().map(|it| it.schedules()).sum::<usize>() as u64,
+        "schedule",
+        "schedules",
+    );
+    let tested = [
+        (Verdict::Race, true),
+        (Verdict::Invariant, !project.invariants.is_empty()),
+        (Verdict::Leftover, true),
+        (Verdict::Deadlock, true),
+        (Verdict::Retry, content.pairs.iter().any(|it| it.faults.run > 0)),
+        (Verdict::Error, true),
+    ];
+    let is_found = |verdict: Verdict| content.findings.iter().any(|it| it.id == verdict);
+    for (verdict, _) in
+        tested.into_iter().filter(|(verdict, is_tested)| *is_tested && !is_found(*verdict))
+    {
+        part.check(claim(verdict), &schedules, true);
+    }
+    if part.checks.is_empty() {
+        part.check(CHECKABLE, schedules, true);
+    }
+}
+
+fn claim(verdict: Verdict) -> String {
+    let property = match verdict {
+        Verdict::Race => "if both succeed, the result is that of a serial run",
+        Verdict::Invariant => "no query of --invariant returns a row",
+        Verdict::LeaseExpired => "the rows are right if a Redis key expires in a schedule",
+        Verdict::Leftover => "an operation that fails leaves the rows of a serial run",
+        Verdict::Deadlock => "no operation fails with a deadlock",
+        Verdict::Retry => "an operation that runs twice leaves the result of one run",
+        Verdict::Error => "no operation ends with an error that no serial run has",
+        Verdict::Procedure => "every round trip can be paused",
+        Verdict::Reply => "the replies are those of a serial run",
+        Verdict::Cache => "the Redis values are those of a serial run",
+        Verdict::Repeat => "a retry neither repeats nor loses an email or a call",
+        Verdict::Order => "both serial orders leave the same values",
+    };
+    format!("{verdict}: {property}")
+}
+
+fn failure(finding: &Finding, content: &FindingContent) -> Part {
+    let run = &finding.run;
+    let mut part = Part::new(format!("How {} failed", content.id));
+    part.table(
+        "Schedule",
+        &["A", "B"],
+        content.schedule.iter().map(|it| cells(it, content)).collect(),
+    );
+    let opener = run.performed().rfind(|(it, _)| it.pauses_before == 0).map(|(_, step)| step);
+    let paused = run.plan.pauses.first().and_then(|pause| run.step_at(*pause));
+    if let Some(((opener, paused), replay)) = opener.zip(paused).zip(content.replay.as_ref()) {
+        let end = match &finding.window_end {
+            Some(end) => ["Closes with", end],
+            None => ["Is still open before", &paused.statement.text],
+        };
+        let replay = format!("--replay {replay}");
+        let rows = [["Opens after", &opener.statement.text], end, ["To run it again", &replay]];
+        let rows = rows.iter().map(|row| row.map(str::to_owned).to_vec()).collect();
+        part.table("The window in which the other buyer must run", &["property", "value"], rows);
+    }
+    if !content.differences.is_empty() {
+        let rows =
+            content.differences.iter().map(|it| vec![it.difference.name.clone(), it.text.clone()]);
+        part.table(
+            "Rows that differ from the nearest serial run",
+            &["table", "difference"],
+            rows.collect(),
+        );
+    }
+    if let Some(excerpt) = content.excerpts.first().filter(|_| run.outcome.violation.is_some()) {
+        let rows = excerpt.lines.iter().map(|row| vec![excerpt.title.clone(), row.clone()]);
+        part.table("Rows that violate the invariant", &["query", "row"], rows.collect());
+    }
+    let succeeded: Vec<&str> = run.outcome.succeeded.iter().map(|it| letter(*it)).collect();
+    part.evidence
+        .push(json!({ "verdict": content.id, "replay": content.replay, "succeeded": succeeded }));
+    part
+}
+
+/// A worker's lines are in the second column, after its name.
+fn cells(line: &Line, content: &FindingContent) -> Vec<String> {
+    let mut text = line
+        .remark
+        .as_ref()
+        .map_or_else(|| line.statement.clone().unwrap_or_default(), |it| format!("-- {it}"));
+    text.extend(line.result.iter().map(|it| format!(" -> {it}")));
+    match line.actor {
+        0 => vec![text, String::new()],
+        1..OPERATION_SLOTS => vec![String::new(), text],
+        worker => vec![String::new(), format!("{}: {text}", content.actors[worker])],
+    }
+}
+
+fn scope(project: Option<&Project>, facts: &[Fact]) -> Part {
+    let rows = facts.iter().map(|it| vec![it.name.to_owned(), it.text.clone()]);
+    let mut part = Part::new("Scope");
+    part.table("What was checked", &["property", "value"], rows.collect());
+    let command = project.and_then(|it| it.operations.first()).map(|it| it.action.display());
+    part.evidence.push(json!({ "command": command.unwrap_or_default() }));
+    part
+}

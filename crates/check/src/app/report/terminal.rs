@@ -1,0 +1,332 @@
+//! Renders a report for a terminal. Only spaces make the layout, so it can be pasted into a ticket.
+
+use std::{collections::BTreeSet, ffi::OsString};
+
+use anstyle::{AnsiColor, Style};
+use textwrap::{Options, WordSeparator, WordSplitter, WrapAlgorithm};
+
+use crate::{
+    app::{
+        judge::verdict::{Severity, Verdict},
+        report::content::{Conclusion, Content, Excerpt, Fact, FindingContent, Line, REFUSED},
+        statement::sql_text::elide,
+    },
+    engine::{flags::shell_words, resp::shorten},
+};
+use locklab_report::{Report, counted};
+
+const WIDTH: std::ops::RangeInclusive<usize> = 40..=100;
+/// Without `--details`: the most differences after the first, and lines of a program's output.
+const DIFFERENCES_MAX: usize = 3;
+const EXCERPT_LINES_MAX: usize = 3;
+const INDENT: usize = 2;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Verbosity {
+    Quiet,
+    Usual,
+    Details,
+}
+
+struct Writer {
+    text: String,
+    width: usize,
+    verbosity: Verbosity,
+}
+
+/// The text ends before a fix that is still being tried.
+pub(super) fn render(
+    content: &Content,
+    report: &Report,
+    width: usize,
+    verbosity: Verbosity,
+) -> String {
+    let mut writer =
+        Writer { text: String::new(), width: width.clamp(*WIDTH.start(), *WIDTH.end()), verbosity };
+    if content.result != Conclusion::Fail {
+        let colour =
+            if content.result == Conclusion::Pass { AnsiColor::Green } else { AnsiColor::Yellow };
+        writer.paragraph(0, &content.headline, colour.on_default().bold());
+        writer.reason(content.reason.as_deref());
+    }
+    for finding in &content.findings {
+        if !writer.finding(finding) {
+            return writer.text;
+        }
+    }
+    if content.result == Conclusion::Fail && content.reason.is_some() {
+        writer.blank();
+        writer.paragraph(0, "Not everything was checked:", Style::new());
+        writer.reason(content.reason.as_deref());
+    }
+    if verbosity != Verbosity::Quiet {
+        writer.scope(content, report);
+        writer.pairs(content);
+    }
+    writer.text
+}
+
+/// One finding without colours, for a CI system.
+pub(super) fn render_finding(finding: &FindingContent) -> String {
+    let mut writer =
+        Writer { text: String::new(), width: *WIDTH.end(), verbosity: Verbosity::Usual };
+    writer.finding(finding);
+    anstream::adapter::strip_str(&writer.text).to_string()
+}
+
+impl Writer {
+    fn blank(&mut self) {
+        if !self.text.is_empty() && self.verbosity != Verbosity::Quiet {
+            self.text.push('\n');
+        }
+    }
+
+    fn paragraph(&mut self, indent: usize, text: &str, style: Style) {
+        self.wrapped(indent, indent, text, style);
+    }
+
+    /// Everything passes through here, because control characters could move the cursor.
+    fn wrapped(&mut self, indent: usize, hanging: usize, text: &str, style: Style) {
+        let indents = [indent, hanging].map(|it| " ".repeat(it));
+        let options = Options::new(self.width)
+            .initial_indent(&indents[0])
+            .subsequent_indent(&indents[1])
+            .word_separator(WordSeparator::AsciiSpace)
+            .word_splitter(WordSplitter::NoHyphenation)
+            .wrap_algorithm(WrapAlgorithm::FirstFit);
+        for line in textwrap::wrap(&text.replace(char::is_control, " "), options) {
+            self.text += &format!("{style}{}{style:#}\n", line.trim_end());
+        }
+    }
+
+    /// A line to be copied, which is never broken.
+    fn verbatim(&mut self, text: &str) {
+        self.text += &format!("{}\n", text.replace(char::is_control, " "));
+    }
+
+    fn reason(&mut self, reason: Option<&str>) {
+        for (number, line) in reason.into_iter().flat_map(str::lines).enumerate() {
+            let mut line = line.to_owned();
+            if let Some(first) = line.get_mut(..1).filter(|_| number == 0) {
+                first.make_ascii_uppercase();
+            }
+            self.wrapped(
+                0,
+                if line.starts_with(' ') { 2 * INDENT } else { 0 },
+                &line,
+                Style::new(),
+            );
+        }
+    }
+
+    /// Returns false if the rest of the finding is not known yet.
+    fn finding(&mut self, finding: &FindingContent) -> bool {
+        let style = match finding.severity {
+            Severity::Failure => AnsiColor::Red.on_default().bold(),
+            Severity::Warning => AnsiColor::Yellow.on_default().bold(),
+            Severity::Note => Style::new(),
+        };
+        self.blank();
+        self.paragraph(0, &finding.title, style);
+        if self.verbosity == Verbosity::Quiet {
+            return true;
+        }
+        let shows_all = self.verbosity == Verbosity::Details;
+        let others = finding.differences.get(1..).unwrap_or_default();
+        let shown = if shows_all { others.len() } else { others.len().min(DIFFERENCES_MAX) };
+        for (number, difference) in others[..shown].iter().enumerate() {
+            let more = others.len() - shown;
+            let rest = if number + 1 == shown && more > 0 {
+                format!(" ({more} more)")
+            } else {
+                String::new()
+            };
+            self.wrapped(INDENT, 2 * INDENT, &format!("{}.{rest}", difference.text), Style::new());
+        }
+        if finding.severity == Severity::Note {
+            return true;
+        }
+        self.steps(finding, if shows_all { &finding.schedule } else { &finding.conflict });
+        finding.excerpts.iter().for_each(|it| self.excerpt(it));
+        self.blank();
+        let ignore = finding.ignore.as_ref().map(|it| {
+            format!("If that is harmless: --ignore {}", shell_words(&[OsString::from(it)]))
+        });
+        if let Some((anomaly, cause)) = finding.anomaly.zip(finding.cause.as_ref()) {
+            self.paragraph(0, &format!("{anomaly}: {cause}"), Style::new());
+        }
+        // What a refused operation leaves is often harmless, such as an audit row.
+        let is_ignore_first = finding.id == Verdict::Leftover;
+        ignore.iter().filter(|_| is_ignore_first).for_each(|it| self.verbatim(it));
+        if finding.is_fix_pending {
+            return false;
+        }
+        if let Some(fix) = &finding.fix {
+            let guide = finding.guide.map(|it| format!(" See {it}.")).unwrap_or_default();
+            self.paragraph(0, &format!("{}: {}{guide}", fix.status, fix.text), Style::new().bold());
+        }
+        ignore.iter().filter(|_| !is_ignore_first).for_each(|it| self.verbatim(it));
+        finding.source_hint.iter().for_each(|it| self.paragraph(0, it, Style::new()));
+        finding.replay.iter().for_each(|it| self.verbatim(&format!("Replay: add --replay {it}")));
+        true
+    }
+
+    /// The columns overlap, because half a terminal is too narrow for SQL.
+    fn steps(&mut self, finding: &FindingContent, lines: &[Line]) {
+        let actors: Vec<usize> =
+            lines.iter().map(|it| it.actor).collect::<BTreeSet<_>>().into_iter().collect();
+        if actors.is_empty() {
+            return;
+        }
+        let offset = self.width * 3 / 8 / (actors.len() - 1).max(1);
+        let indent = |actor: usize| {
+            INDENT + offset * actors.iter().position(|it| *it == actor).unwrap_or_default()
+        };
+        let requests = |actor: usize| {
+            lines
+                .iter()
+                .filter(|it| it.actor == actor)
+                .filter_map(|it| it.request.as_ref())
+                .collect::<BTreeSet<_>>()
+        };
+        let mut heading = String::new();
+        for &actor in &actors {
+            let request = requests(actor)
+                .first()
+                .filter(|_| requests(actor).len() == 1)
+                .map(|it| format!(": {it}"));
+            let room =
+                if Some(&actor) == actors.last() { self.width - indent(actor) } else { offset - 1 };
+            let title =
+                shorten(&format!("{}{}", finding.actors[actor], request.unwrap_or_default()), room);
+            heading = format!("{heading:width$}{title}", width = indent(actor));
+        }
+        self.blank();
+        self.wrapped(0, 0, &heading, Style::new().bold());
+        let mut last_requests = vec![None; finding.actors.len()];
+        for line in lines {
+            let indent = indent(line.actor);
+            let room = self.width - indent - INDENT;
+            if line.request.is_some()
+                && requests(line.actor).len() > 1
+                && std::mem::replace(&mut last_requests[line.actor], line.request.clone())
+                    != line.request
+            {
+                self.paragraph(
+                    indent,
+                    &shorten(line.request.as_deref().unwrap_or_default(), room),
+                    Style::new().bold(),
+                );
+            }
+            self.step(line, indent, room);
+        }
+    }
+
+    fn step(&mut self, line: &Line, indent: usize, room: usize) {
+        let shows_all = self.verbosity == Verbosity::Details;
+        let result = line
+            .result
+            .as_ref()
+            .map(|it| format!("-> {}", if shows_all { it.clone() } else { shorten(it, room - 3) }));
+        let result = result.unwrap_or_default();
+        let statement = match (&line.remark, &line.statement) {
+            (Some(remark), _) => format!("-- {remark}"),
+            (None, Some(statement)) if shows_all => statement.clone(),
+            // Two lines, of which wrapping leaves a part unused.
+            _ => {
+                elide(&line.brief, (2 * room - result.chars().count()).saturating_sub(12).max(room))
+            }
+        };
+        self.wrapped(indent, indent + INDENT, &format!("{statement} {result}"), Style::new());
+        if let Some(origin) = line.origin() {
+            let origin =
+                if shows_all || !line.source.is_empty() { origin } else { shorten(&origin, room) };
+            // A long path moves left, because a broken one cannot be clicked or copied.
+            let longest = origin.split(' ').map(|it| it.chars().count()).max().unwrap_or_default();
+            let indent = indent.min(self.width.saturating_sub(longest + 2 * INDENT));
+            self.wrapped(
+                indent + INDENT,
+                indent + 2 * INDENT,
+                &origin,
+                AnsiColor::Cyan.on_default(),
+            );
+        }
+    }
+
+    fn excerpt(&mut self, Excerpt { title, lines }: &Excerpt) {
+        self.blank();
+        self.paragraph(0, &format!("{title}:"), Style::new());
+        if self.verbosity == Verbosity::Details {
+            return lines.iter().for_each(|it| self.wrapped(INDENT, 2 * INDENT, it, Style::new()));
+        }
+        // The lines that name an error say more than the frames of its trace.
+        let names_error = |it: &&String| {
+            ["Error", "Exception", "error:", ".errors.", " got "]
+                .iter()
+                .any(|word| it.contains(word))
+                && !it.starts_with("at ")
+        };
+        let mut shown: Vec<&String> = lines.iter().filter(names_error).collect();
+        if shown.is_empty() {
+            shown.extend(lines);
+        }
+        for line in &shown[shown.len().saturating_sub(EXCERPT_LINES_MAX)..] {
+            self.paragraph(INDENT, &shorten(line, self.width - INDENT), Style::new());
+        }
+    }
+
+    fn scope(&mut self, content: &Content, report: &Report) {
+        let shows_all = self.verbosity == Verbosity::Details;
+        if content.pairs.is_empty() && !shows_all {
+            return;
+        }
+        self.blank();
+        let is_brief = content.result == Conclusion::Fail && !shows_all;
+        let is_shown = |it: &&Fact| it.name == REFUSED || !is_brief && (it.is_notable || shows_all);
+        for fact in content.facts.iter().filter(is_shown) {
+            self.wrapped(0, INDENT, &format!("{}: {}.", fact.name, fact.text), Style::new());
+        }
+        if is_brief {
+            let schedules = counted(
+                content.pairs.iter().map(|it| it.schedules()).sum::<usize>() as u64,
+                "schedule",
+                "schedules",
+            );
+            return self.paragraph(
+                0,
+                &format!("Ran {schedules}. --details and --html show every step."),
+                Style::new(),
+            );
+        }
+        if shows_all {
+            let servers: Vec<&str> = report.servers.iter().map(|it| it.version.as_str()).collect();
+            self.wrapped(
+                0,
+                INDENT,
+                &format!("Versions: Locklab {}, {}.", report.version, servers.join(", ")),
+                Style::new(),
+            );
+        }
+    }
+
+    fn pairs(&mut self, content: &Content) {
+        if !content.pairs.iter().any(|it| it.operations.is_some()) {
+            return;
+        }
+        let rows =
+            content.pairs.iter().map(|it| [it.name(), it.schedules().to_string(), it.summary()]);
+        let rows: Vec<[String; 3]> =
+            [["Pair", "Schedules", "Result"].map(str::to_owned)].into_iter().chain(rows).collect();
+        let width = rows.iter().map(|[name, ..]| name.chars().count()).max().unwrap_or_default();
+        self.blank();
+        for (number, [name, schedules, result]) in rows.iter().enumerate() {
+            let style = if number == 0 { Style::new().bold() } else { Style::new() };
+            self.wrapped(
+                0,
+                (width + 13).min(self.width / 2),
+                &format!("{name:width$}  {schedules:>9}  {result}"),
+                style,
+            );
+        }
+    }
+}

@@ -1,0 +1,579 @@
+//! The operations and workers of one run, as actors of the scheduler.
+
+pub(crate) mod execution;
+mod worker;
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tokio::{
+    sync::watch,
+    time::{self, Duration, Instant},
+};
+
+use self::execution::Execution;
+use crate::{
+    app::run::timing::Timing,
+    app::{
+        judge::comparison::clock::{self, Clock},
+        proxy::gate::{OPERATION_SLOTS, SLOTS, Stage, Step, Tampering, Traffic},
+        run::{
+            cast::{self, Cast},
+            replay_flag::{A, B, Fault, FaultKind},
+        },
+        search::explorer::Plan,
+        statement::parsed::Kind,
+        testbed::{commands::Identity, lifecycle::Testbed},
+    },
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured},
+        process_group::Process,
+        redis_command::KeyId,
+        scheduler::{Actor, Role, State, System},
+    },
+};
+
+/// An actor that sends a statement this much more often than in any serial run polls for a lock.
+const POLLS: usize = 3;
+const TICK: Duration = Duration::from_millis(25);
+/// How long an application may keep a transaction open after its response.
+const OPEN_TRANSACTION_MAX: Duration = Duration::from_secs(1);
+/// How long an application that is busy after its response may take to send a statement.
+const BUSY_MAX: Duration = Duration::from_millis(200);
+/// Between two operations that must not share a timestamp in whole seconds.
+const SPACING: Duration = Duration::from_millis(1_100);
+/// How long a watched run waits for late work.
+pub(crate) const WATCH: Duration = Duration::from_secs(4);
+/// How long a run goes on after a rejection. Some applications then never respond.
+const REJECTED_MAX: Duration = Duration::from_secs(5);
+/// A retry may come after any key with a shorter TTL has expired.
+const LEASE_MAX: Duration = Duration::from_secs(60);
+
+/// How soon the second operation of a serial run follows the first.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+pub(crate) enum Pace {
+    #[default]
+    Usual,
+    /// It has already started, and waits at its first statement.
+    BackToBack,
+    Spaced,
+}
+
+/// How to run a plan.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Conditions {
+    pub pace: Pace,
+    pub fault: Option<Fault>,
+    /// Whether the run ends only after [`WATCH`] without work.
+    pub is_watched: bool,
+    /// Whether it is the first run, from which background work is learned.
+    pub is_warm_up: bool,
+    /// The keys with a TTL that a whole operation leaves. A fault leaves the others as leases.
+    pub lasting_keys: BTreeSet<KeyId>,
+}
+
+/// What happened in a run. Each has the index of a step, or else a slot.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Event {
+    Answered(usize),
+    /// The server reported that the step waits for a lock.
+    Waited(usize),
+    Paused(usize),
+    Polled(usize),
+    Stalled(usize),
+    Crashed(usize),
+    Ended(usize),
+}
+
+/// A step that the scheduler chose to perform.
+pub(crate) struct Performed {
+    pub index: usize,
+    pub position: usize,
+    /// Whether every other actor had ended, or waited for a lock.
+    pub is_uncontended: bool,
+}
+
+#[derive(Default)]
+pub(crate) struct OperationState {
+    pub execution: Option<Execution>,
+    pub ended: Option<Instant>,
+    is_stalled: bool,
+}
+
+pub(crate) struct Actors<'a, 'b> {
+    testbed: &'a mut Testbed<'b>,
+    timing: &'a mut Timing,
+    cast: &'a Cast<'a>,
+    plan: &'a Plan,
+    conditions: &'a Conditions,
+    identities: &'a [Identity],
+    traffic: watch::Receiver<Traffic>,
+    deadline: Instant,
+    /// The step that [`System::state`] has just returned, and its slot.
+    ready: Option<(usize, usize)>,
+    /// The steps that were sent, and have no answer yet.
+    in_flight: Vec<usize>,
+    /// How often each slot has sent each statement since all last waited.
+    repeats: [BTreeMap<u32, usize>; SLOTS],
+    /// Counts the steps that may give a worker something to do.
+    progress: usize,
+    /// For each worker, the value of `progress` at which it was found idle.
+    idle_at: [Option<usize>; SLOTS],
+    /// When everything seemed done, in a watched run.
+    watched_since: Option<Instant>,
+    pub operations: [OperationState; OPERATION_SLOTS],
+    /// The applications that have exited on their own, each with its slot.
+    pub exited: Vec<(usize, Process)>,
+    pub events: Vec<Event>,
+    pub performed: Vec<Performed>,
+    pub longest_sleep: Duration,
+}
+
+impl<'a, 'b> Actors<'a, 'b> {
+    pub(crate) fn start(
+        testbed: &'a mut Testbed<'b>,
+        timing: &'a mut Timing,
+        cast: &'a Cast<'a>,
+        plan: &'a Plan,
+        conditions: &'a Conditions,
+        identities: &'a [Identity],
+    ) -> Measured<Self> {
+        testbed.gate().send_modify(|it| {
+            let workers = &mut it.clients[OPERATION_SLOTS..];
+            workers.iter_mut().for_each(|worker| worker.is_scheduled = cast.has_workers());
+        });
+        let watch = if conditions.is_watched { WATCH } else { Duration::ZERO };
+        let mut actors = Self {
+            timing,
+            cast,
+            plan,
+            conditions,
+            identities,
+            traffic: testbed.gate().subscribe(),
+            deadline: Instant::now() + testbed.commands.project.patience + watch,
+            testbed,
+            ready: None,
+            in_flight: Vec::new(),
+            repeats: Default::default(),
+            progress: 0,
+            idle_at: [Some(0); SLOTS],
+            watched_since: None,
+            operations: Default::default(),
+            exited: Vec::new(),
+            events: Vec::new(),
+            performed: Vec::new(),
+            longest_sleep: Duration::ZERO,
+        };
+        // Otherwise the second program would boot while the first holds a lease.
+        let boots = !plan.pauses.is_empty() && actors.testbed.commands.project.serve.is_none();
+        if boots || conditions.pace == Pace::BackToBack {
+            let mut operations = plan.order.iter().filter(|role| **role < OPERATION_SLOTS);
+            operations.try_for_each(|slot| actors.launch(*slot))?;
+        }
+        Ok(actors)
+    }
+
+    fn launch(&mut self, slot: usize) -> Measured<()> {
+        let Some(operation) = self.cast.actors[slot].operation else { return Ok(()) };
+        self.testbed.gate().send_modify(|it| it.clients[slot].is_scheduled = true);
+        let Testbed { commands, addresses, .. } = &*self.testbed;
+        let identity = &self.identities[slot];
+        let execution =
+            Execution::start(commands, &operation.action, identity, slot, addresses[slot].app)?;
+        self.operations[slot].execution = Some(execution);
+        Ok(())
+    }
+
+    /// Whether an operation may take steps: after those before it, or once one of them has paused.
+    async fn may_start(&mut self, slot: usize) -> Measured<bool> {
+        let earlier = self.plan.order.iter().take_while(|role| **role != slot);
+        let earlier: Vec<usize> = earlier.copied().filter(|role| *role < OPERATION_SLOTS).collect();
+        let has_paused = self.events.iter().any(|it| matches!(it, Event::Paused(_)));
+        if !has_paused && earlier.iter().any(|it| self.operations[*it].ended.is_none()) {
+            return Ok(false);
+        }
+        let operation = &self.operations[slot];
+        if operation.execution.is_none() && operation.ended.is_none() {
+            if self.conditions.pace == Pace::Spaced && !earlier.is_empty() {
+                time::sleep(SPACING).await;
+            }
+            if slot == B && self.conditions.fault.is_some_and(|it| it.kind != FaultKind::Rejection)
+            {
+                self.expire_leases().await?;
+            }
+            self.launch(slot)?;
+        }
+        Ok(true)
+    }
+
+    /// Waits for the leases in rows to expire, and deletes those in Redis.
+    async fn expire_leases(&mut self) -> Measured<()> {
+        let changes = self.testbed.changes().await?;
+        let now = Clock { start: clock::unix_now(), length: 0.0 };
+        let values =
+            changes.iter().filter(|it| it.count > 0).flat_map(|it| it.row.iter().flatten());
+        let waits =
+            values.filter_map(|it| Duration::try_from_secs_f64(clock::offset(it, now)?).ok());
+        if let Some(wait) = waits.filter(|it| *it <= LEASE_MAX).max() {
+            self.deadline += wait + SPACING;
+            time::sleep(wait + SPACING).await;
+        }
+        let keys: BTreeSet<KeyId> = self
+            .traffic
+            .borrow()
+            .steps
+            .iter()
+            .filter(|it| it.slot == A)
+            .flat_map(Step::written_keys)
+            .collect();
+        let Some(redis) = &mut self.testbed.redis else { return Ok(()) };
+        for key in keys {
+            let is_lease = |ttl| ttl <= LEASE_MAX || !self.conditions.lasting_keys.contains(&key);
+            if redis.ttl(&key).await?.is_some_and(is_lease) {
+                redis.delete(&key).await?;
+            }
+        }
+        Ok(())
+    }
+
+    fn command(&self, slot: usize) -> Option<&Process> {
+        self.operations.get(slot)?.execution.as_ref()?.process()
+    }
+
+    /// Waits until something changes, or for `timeout`. Fails if the run cannot go on.
+    async fn await_change(&mut self, slot: usize, timeout: Duration) -> Measured<()> {
+        time::timeout(timeout, self.traffic.changed()).await.ok();
+        let violation = self.traffic.borrow().violation.clone();
+        let mut processes = self.testbed.processes.iter().enumerate();
+        let exited = processes.find_map(|(slot, it)| Some((slot, it.as_ref()?.status()?)));
+        let is_disturbed = !self.plan.pauses.is_empty() || self.conditions.fault.is_some();
+        let (slot, reason) = match (violation, exited) {
+            (Some(violation), _) => (slot, violation),
+            // Its request fails too, which is judged. It starts again for the next run.
+            (_, Some((slot, _))) if slot < OPERATION_SLOTS && is_disturbed => {
+                self.exited.extend(self.testbed.processes[slot].take().map(|it| (slot, it)));
+                return Ok(());
+            }
+            (_, Some((slot, status))) => {
+                let name = if slot < OPERATION_SLOTS { "application" } else { "worker" };
+                (slot, format!("the {name} exited during a run ({status})"))
+            }
+            _ if Instant::now() < self.deadline => return Ok(()),
+            _ => (slot, self.describe_timeout()),
+        };
+        Err(self.testbed.explain(&reason, slot, self.command(slot)).await)
+    }
+
+    fn describe_timeout(&self) -> String {
+        let traffic = self.traffic.borrow();
+        let slots = (0..self.plan.order.len()).map(|position| cast::slot(self.plan, position));
+        let busy =
+            slots.filter(|slot| self.is_running(*slot) || self.is_busy_worker(*slot)).map(|slot| {
+                let name = self.cast.title(slot);
+                match traffic.steps.iter().rfind(|it| it.slot == slot && it.stage > Stage::Held) {
+                    Some(step) if step.stage == Stage::Sent => {
+                        format!("{name} waits in `{}`", step.statement.text)
+                    }
+                    Some(step) => format!("{name} last sent `{}`", step.statement.text),
+                    None => format!("{name} has sent no statement"),
+                }
+            });
+        format!(
+            "a run did not end in {}: {}. If it is only slow, raise --patience",
+            seconds(self.testbed.commands.project.patience),
+            busy.collect::<Vec<_>>().join(", and ")
+        )
+    }
+
+    fn is_running(&self, slot: usize) -> bool {
+        self.operations.get(slot).is_some_and(|it| it.execution.is_some() && it.ended.is_none())
+    }
+
+    fn is_busy_worker(&self, slot: usize) -> bool {
+        slot >= OPERATION_SLOTS && self.idle_at[slot] != Some(self.progress)
+    }
+
+    fn is_asleep(&self, slot: usize) -> bool {
+        self.command(slot).into_iter().chain(&self.testbed.processes[slot]).all(Process::is_asleep)
+    }
+
+    /// Waits until each statement in flight has its answer, or its server reports a lock wait. The
+    /// newest is first, because it may release what the others wait for.
+    async fn settle(&mut self) -> Measured<()> {
+        for index in self.in_flight.clone().into_iter().rev() {
+            let mut delay = Duration::from_millis(2);
+            loop {
+                let (slot, stage, session, is_poll) = {
+                    let step = &self.traffic.borrow_and_update().steps[index];
+                    (
+                        step.slot,
+                        step.stage,
+                        step.session,
+                        step.is_poll && step.statement.is_blocking(),
+                    )
+                };
+                if stage > Stage::Sent {
+                    self.in_flight.retain(|it| *it != index);
+                    self.events.push(Event::Answered(index));
+                    break;
+                }
+                // A worker that waits for a job holds nothing that another actor could need.
+                if is_poll {
+                    break;
+                }
+                self.await_change(slot, delay).await?;
+                delay = TICK.min(2 * delay);
+                let is_sent = self.traffic.borrow().steps[index].stage == Stage::Sent;
+                if is_sent && self.testbed.is_waiting(session).await? {
+                    self.record_once(Event::Waited(index));
+                    break;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    fn record_once(&mut self, event: Event) {
+        if !self.events.contains(&event) {
+            self.events.push(event);
+        }
+    }
+
+    /// Lets an actor see the replies that `settle` has recorded, and returns their steps.
+    fn deliver(&mut self, slot: usize) -> Vec<usize> {
+        let mut delivered = Vec::new();
+        self.testbed.gate().send_if_modified(|traffic| {
+            for (index, step) in traffic.steps.iter_mut().enumerate() {
+                if step.slot == slot
+                    && step.stage == Stage::Answered
+                    && !self.in_flight.contains(&index)
+                {
+                    step.stage = Stage::Delivered;
+                    delivered.push(index);
+                }
+            }
+            !delivered.is_empty()
+        });
+        delivered
+    }
+
+    fn find_step(&self, slot: usize, is_wanted: impl Fn(&Step) -> bool) -> Option<usize> {
+        self.traffic.borrow().steps.iter().position(|it| it.slot == slot && is_wanted(it))
+    }
+
+    /// The state of an actor whose next step is held.
+    fn offer(&mut self, slot: usize, index: usize, can_wait: bool) -> State<u32> {
+        let label = self.traffic.borrow().steps[index].statement.label();
+        let count = |counts: &BTreeMap<u32, usize>| counts.get(&label).copied().unwrap_or_default();
+        if can_wait && count(&self.repeats[slot]) >= count(&self.timing.occurrences) + POLLS {
+            self.record_once(Event::Polled(slot));
+            return State::Waiting;
+        }
+        self.ready = Some((slot, index));
+        State::Ready(label)
+    }
+
+    fn send(&mut self, index: usize) {
+        self.testbed
+            .gate()
+            .send_modify(|it| it.steps[index].stage = it.steps[index].stage.max(Stage::Sent));
+        self.in_flight.push(index);
+    }
+
+    /// Ends an operation whose command has exited, unless its application may still send a
+    /// statement. It has sent none for `quiet`.
+    fn try_end(&mut self, slot: usize, quiet: Duration) -> bool {
+        let execution = self.operations[slot].execution.as_ref();
+        let has_exited = execution.is_some_and(|it| it.has_succeeded().is_some());
+        let linger = self.timing.linger;
+        if !has_exited || quiet < linger || quiet < BUSY_MAX && !self.is_asleep(slot) {
+            return false;
+        }
+        let has_ended = self.testbed.gate().send_if_modified(|it| {
+            let is_open =
+                it.clients[slot].transactions > 0 && quiet < linger + OPEN_TRANSACTION_MAX;
+            // A blocking command that outlives the request belongs to a consumer in the background.
+            let is_pending =
+                |step: &Step| step.stage < Stage::Delivered && !step.statement.is_blocking();
+            let has_step = it.steps.iter().any(|step| step.slot == slot && is_pending(step));
+            it.clients[slot].is_scheduled = is_open || has_step;
+            !it.clients[slot].is_scheduled
+        });
+        if has_ended {
+            self.operations[slot].ended = Some(Instant::now());
+            self.events.push(Event::Ended(slot));
+        }
+        has_ended
+    }
+
+    async fn operation_state(&mut self, slot: usize) -> Measured<State<u32>> {
+        if !self.may_start(slot).await? {
+            return Ok(State::Waiting);
+        }
+        // Only then is there an actor to switch to.
+        let can_wait = self.is_running(cast::other(slot)) && !self.plan.pauses.is_empty()
+            || self.cast.has_workers();
+        let mut quiet_since = Instant::now();
+        let mut sleep = Duration::ZERO;
+        while self.is_running(slot) {
+            self.settle().await?;
+            if !self.deliver(slot).is_empty() {
+                self.operations[slot].is_stalled = false;
+                quiet_since = Instant::now();
+                sleep = Duration::ZERO;
+            }
+            self.traffic.mark_unchanged();
+            if let Some(index) = self.find_step(slot, |it| it.stage == Stage::Held) {
+                return Ok(self.offer(slot, index, can_wait));
+            }
+            let is_blocked = self.find_step(slot, |it| it.stage == Stage::Sent).is_some();
+            if self.try_end(slot, quiet_since.elapsed()) {
+                self.require_traffic(slot).await?;
+                break;
+            }
+            if can_wait && sleep > self.timing.stall() + self.timing.linger {
+                self.operations[slot].is_stalled = true;
+                self.record_once(Event::Stalled(slot));
+            }
+            if can_wait && (is_blocked || self.operations[slot].is_stalled) {
+                return Ok(State::Waiting);
+            }
+            if self.find_step(slot, |it| it.stage == Stage::Answered).is_some() {
+                continue;
+            }
+            // Time spent waiting for a core is no sleep, so a loaded machine causes no stall.
+            let since = Instant::now();
+            self.await_change(slot, TICK).await?;
+            if quiet_since.elapsed() >= TICK && self.is_asleep(slot) {
+                sleep += since.elapsed().min(2 * TICK);
+                self.longest_sleep = self.longest_sleep.max(sleep);
+            }
+        }
+        Ok(State::Ended)
+    }
+
+    /// Stops at the very first operation if it may be using the user's real database.
+    async fn require_traffic(&mut self, slot: usize) -> Measured<()> {
+        let is_evidence = |it: &Step| self.cast.has_workers() || it.statement.kind < Kind::Redis;
+        if !self.timing.occurrences.is_empty()
+            || self.traffic.borrow().steps.iter().any(|it| !it.is_poll && is_evidence(it))
+        {
+            return Ok(());
+        }
+        let has_succeeded =
+            self.operations[slot].execution.as_ref().and_then(Execution::has_succeeded);
+        let outcome = if has_succeeded == Some(true) { "" } else { "failed, and " };
+        let response =
+            self.traffic.borrow().exchanges.last().map(|it| format!(". {}", it.describe()));
+        let reason = format!(
+            "the command {outcome}sent no SQL statement to the test database. If it used \
+             another database, it may have changed that one. Make it use DATABASE_URL, or with \
+             --serve, send its request to $APP_URL, in single quotes. If it only enqueues a job, pass \
+             --worker{}",
+            response.unwrap_or_default()
+        );
+        Err(self.testbed.explain(&reason, slot, self.command(slot)).await)
+    }
+
+    /// Kills an operation and its application, whose held statements are never sent.
+    async fn crash(&mut self, slot: usize) -> Measured<()> {
+        self.operations[slot] =
+            OperationState { ended: Some(Instant::now()), ..OperationState::default() };
+        self.testbed.processes[slot] = None;
+        self.testbed.gate().send_modify(|it| {
+            it.clients[slot].is_scheduled = false;
+            for step in
+                it.steps.iter_mut().filter(|it| it.slot == slot && it.stage < Stage::Delivered)
+            {
+                step.tampering = Some(Tampering::Discard);
+                step.stage = Stage::Delivered;
+            }
+        });
+        self.events.push(Event::Crashed(slot));
+        self.testbed.stop(&[slot]).await
+    }
+}
+
+impl System for Actors<'_, '_> {
+    type Label = u32;
+    type Action = FaultKind;
+    type Error = Inconclusive;
+
+    fn role(&self, actor: Actor) -> Role {
+        self.plan.order[actor]
+    }
+
+    async fn state(&mut self, actor: Actor) -> Measured<State<u32>> {
+        let slot = cast::slot(self.plan, actor);
+        self.ready = None;
+        if slot < OPERATION_SLOTS {
+            self.operation_state(slot).await
+        } else {
+            self.worker_state(slot).await
+        }
+    }
+
+    fn on_yield(&mut self) {
+        self.events.extend(self.ready.map(|(_, index)| Event::Paused(index)));
+    }
+
+    async fn perform(&mut self, position: Actor) -> Measured<()> {
+        let Some((slot, index)) = self.ready.take() else { return Ok(()) };
+        let is_stuck = |other: usize| {
+            other < OPERATION_SLOTS
+                && (self.operations[other].ended.is_some()
+                    || self.find_step(other, |it| it.stage == Stage::Sent).is_some())
+        };
+        let mut others = (0..self.plan.order.len()).filter(|other| *other != position);
+        let is_uncontended = others.all(|other| is_stuck(cast::slot(self.plan, other)));
+        self.performed.push(Performed { index, position, is_uncontended });
+        self.progress += 1;
+        *self.repeats[slot]
+            .entry(self.traffic.borrow().steps[index].statement.label())
+            .or_default() += 1;
+        if let Some(operation) = self.operations.get_mut(slot) {
+            operation.is_stalled = false;
+        }
+        self.send(index);
+        self.settle().await
+    }
+
+    async fn inject(&mut self, _: Actor, fault: &FaultKind) -> Measured<()> {
+        let Some((slot, index)) = self.ready.take() else { return Ok(()) };
+        let tampering = match fault {
+            FaultKind::Crash => return self.crash(slot).await,
+            FaultKind::LostReply => Tampering::LoseReply,
+            FaultKind::Rejection => {
+                self.deadline = Instant::now() + REJECTED_MAX;
+                Tampering::Reject
+            }
+        };
+        self.testbed.gate().send_modify(|it| it.steps[index].tampering = Some(tampering));
+        Ok(())
+    }
+
+    async fn wake(&mut self, actors: &[Actor]) -> Measured<Option<Actor>> {
+        // If several poll, they take turns.
+        let last = self.performed.last().map(|it| it.position);
+        let mut actors = actors.to_vec();
+        actors.sort_by_key(|actor| Some(*actor) == last);
+        let slots: Vec<usize> = actors.iter().map(|actor| cast::slot(self.plan, *actor)).collect();
+        loop {
+            if slots.iter().all(|slot| *slot >= OPERATION_SLOTS && !self.is_busy_worker(*slot)) {
+                let since = *self.watched_since.get_or_insert_with(Instant::now);
+                if !self.conditions.is_watched || since.elapsed() >= WATCH {
+                    return Ok(None);
+                }
+            }
+            for (&actor, &slot) in actors.iter().zip(&slots) {
+                self.repeats[slot].clear();
+                // An idle worker's polls are held, so it gets another turn.
+                self.idle_at[slot] = None;
+                if !matches!(self.state(actor).await?, State::Waiting) {
+                    return Ok(Some(actor));
+                }
+            }
+            self.await_change(slots[0], TICK).await?;
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! Work that an application does outside of a request. It is waited for, or else there is no verdict.
+
+use tokio::time::{Duration, Instant};
+
+use crate::{
+    app::{
+        project::ignore::Ignored, proxy::idle_log::IdleStatement, run::history::Run,
+        statement::parsed::Kind, testbed::lifecycle::Testbed,
+    },
+    engine::inconclusive::{Measured, inconclusive},
+};
+
+const LINGER_MARGIN: Duration = Duration::from_millis(200);
+
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Background {
+    /// Whether the application writes after its response.
+    lingers: bool,
+    /// The label of its background work, if that is one statement and thus needs no schedule.
+    atomic: Option<u32>,
+    /// Whether the last check failed for a write that a longer wait might cover.
+    pub was_late: bool,
+}
+
+impl Background {
+    /// Forgets what the applications sent so far, except for their polls.
+    pub(crate) fn forget(testbed: &Testbed<'_>) {
+        testbed.gate().send_modify(|it| {
+            it.application_idle.0.retain(|label, _| it.background.contains(label));
+        });
+    }
+
+    /// Learns what the applications repeat on their own, after a watched run. Returns how long
+    /// they went on after their response.
+    pub(crate) fn learn(
+        &mut self,
+        testbed: &Testbed<'_>,
+        ignored: &Ignored,
+        run: &Run,
+    ) -> Measured<Duration> {
+        let mut delay = None;
+        testbed.gate().send_modify(|traffic| {
+            let goes_on = |it: &IdleStatement| {
+                it.is_periodic()
+                    && Instant::now() - it.last_at
+                        <= 2 * it.period.unwrap_or_default() + LINGER_MARGIN
+            };
+            let log = &traffic.application_idle.0;
+            traffic
+                .background
+                .extend(log.iter().filter(|(_, it)| goes_on(it)).map(|(label, _)| *label));
+            let late: Vec<_> =
+                log.iter().filter(|(label, _)| !traffic.background.contains(label)).collect();
+            if let [(label, _)] = late[..] {
+                self.atomic = Some(*label);
+            }
+            let writes = late.iter().filter(|(_, it)| is_compared_write(it, ignored));
+            let delays = writes.flat_map(|(_, it)| &it.sent_at).filter_map(|(slot, at)| {
+                Some(at.saturating_duration_since(run.endings.get(slot)?.at?))
+            });
+            delay = delays.max();
+        });
+        self.lingers |= delay.is_some();
+        self.reject_consumer(testbed)?;
+        Self::forget(testbed);
+        Ok(delay.map_or(Duration::ZERO, |it| it.mul_f64(1.1) + LINGER_MARGIN))
+    }
+
+    /// Fails if work has escaped the schedules since the last call.
+    pub(crate) fn check(&mut self, testbed: &Testbed<'_>, ignored: &Ignored) -> Measured<()> {
+        self.reject_consumer(testbed)?;
+        let late = {
+            let traffic = testbed.gate().borrow();
+            let mut log = traffic
+                .application_idle
+                .0
+                .iter()
+                .filter(|(label, _)| !traffic.background.contains(label));
+            let is_atomic = log.clone().all(|(label, _)| Some(*label) == self.atomic);
+            let late =
+                log.find(|(_, it)| !is_atomic && it.results > 0 && is_compared_write(it, ignored));
+            late.map(|(_, it)| it.statement.text.clone())
+        };
+        Self::forget(testbed);
+        let Some(statement) = late else { return Ok(()) };
+        self.was_late = true;
+        inconclusive(format!(
+            "the application ran `{statement}` after its operation had ended, so the result would \
+             depend on timing. If a queue runs that work, pass the queue's worker with --worker. If \
+             it does not matter, pass --ignore with its table"
+        ))
+    }
+
+    fn reject_consumer(&self, testbed: &Testbed<'_>) -> Measured<()> {
+        let traffic = testbed.gate().borrow();
+        let log = &traffic.application_idle.0;
+        let is_poll = |label: &u32| traffic.background.contains(label);
+        let has_late_work = self.lingers
+            || log.iter().any(|(label, it)| !is_poll(label) && it.has_changed_something());
+        let has_found_job = |it: &IdleStatement| {
+            it.has_been_empty && it.results > 0 && (it.statement.may_change() || has_late_work)
+        };
+        match log.iter().find(|(label, it)| is_poll(label) && has_found_job(it)) {
+            Some((_, poll)) => inconclusive(format!(
+                "the application takes jobs from a queue in the background, with `{}`, so the result \
+                 would depend on timing. Pass the command that runs those jobs with --worker. If \
+                 that is the command of --serve, pass it to both",
+                poll.statement.text
+            )),
+            None => Ok(()),
+        }
+    }
+}
+
+fn is_compared_write(idle: &IdleStatement, ignored: &Ignored) -> bool {
+    let statement = &idle.statement;
+    match statement.kind {
+        Kind::Write => {
+            statement.may_change()
+                && !statement.target.as_ref().is_some_and(|it| ignored.has_word(it))
+        }
+        Kind::Call => !ignored.has(statement.normalized.trim_start_matches("call ")),
+        _ => false,
+    }
+}

@@ -1,0 +1,112 @@
+//! What happened in one run.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tokio::time::{Duration, Instant};
+
+use crate::{
+    app::{
+        judge::outcome::Outcome,
+        proxy::gate::Step,
+        run::{
+            actors::Event,
+            exchange::Exchange,
+            replay_flag::{Fault, WORKER},
+        },
+        search::explorer::{Pause, Plan, TracedStep},
+        statement::{footprint::Footprint, parsed::Kind, reply::Conflict},
+    },
+    engine::scheduler::Role,
+};
+
+/// How an operation ended.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Ending {
+    pub has_succeeded: bool,
+    /// `None` for a request, and after a crash.
+    pub exit: Option<std::process::ExitStatus>,
+    pub stdout: String,
+    pub stderr: String,
+    pub at: Option<Instant>,
+}
+
+#[derive(Clone)]
+pub(crate) struct Run {
+    pub plan: Plan,
+    pub fault: Option<Fault>,
+    pub steps: Vec<Step>,
+    pub events: Vec<Event>,
+    /// The steps that the scheduler chose, in order, each with its index in `steps`.
+    pub trace: Vec<(TracedStep, usize)>,
+    /// How many of its pauses and faults occurred.
+    pub reached: usize,
+    pub exchanges: Vec<Exchange>,
+    pub endings: BTreeMap<Role, Ending>,
+    /// What each slot's application or worker printed during the run.
+    pub logs: Vec<String>,
+    pub outcome: Outcome,
+    pub longest_sleep: Duration,
+}
+
+impl Run {
+    pub(crate) fn is_complete(&self) -> bool {
+        self.reached == self.plan.pauses.len() + usize::from(self.fault.is_some())
+    }
+
+    /// The steps in the order in which they were sent.
+    pub(crate) fn performed(
+        &self,
+    ) -> impl DoubleEndedIterator<Item = (&TracedStep, &Step)> + Clone {
+        self.trace.iter().map(|(traced, index)| (traced, &self.steps[*index]))
+    }
+
+    pub(crate) fn traced(&self) -> Vec<TracedStep> {
+        self.trace.iter().map(|(traced, _)| traced.clone()).collect()
+    }
+
+    pub(crate) fn steps_of(&self, role: Role) -> impl DoubleEndedIterator<Item = &Step> + Clone {
+        self.performed().filter(move |(it, _)| it.id.actor == role).map(|(_, step)| step)
+    }
+
+    /// The step that this pause comes before.
+    pub(crate) fn step_at(&self, pause: Pause) -> Option<&Step> {
+        self.performed().find(|(it, _)| it.id == pause).map(|(_, step)| step)
+    }
+
+    pub(crate) fn exchanges_of(&self, slot: usize) -> impl DoubleEndedIterator<Item = &Exchange> {
+        self.exchanges.iter().filter(move |it| it.slot == slot)
+    }
+
+    /// The conflicts that the database reported to operations that failed.
+    pub(crate) fn conflicts(&self) -> BTreeSet<Conflict> {
+        let has_failed =
+            |step: &&Step| self.endings.get(&step.slot).is_some_and(|it| !it.has_succeeded);
+        self.steps.iter().filter(has_failed).filter_map(|step| step.reply.conflict()).collect()
+    }
+
+    /// Whether a worker has done anything but look for a job.
+    pub(crate) fn has_job(&self) -> bool {
+        let is_work =
+            |it: &Step| if it.is_poll { it.has_effect() } else { it.statement.kind != Kind::Redis };
+        self.steps.iter().any(|it| it.slot >= WORKER && is_work(it))
+    }
+}
+
+/// The footprint of a step, with what its place in a transaction adds.
+pub(crate) fn footprint(steps: &[Step], index: usize) -> Footprint {
+    let step = &steps[index];
+    let mut footprint = step.statement.footprint.clone();
+    let is_sibling = |it: &&Step| it.transaction.is_some() && it.transaction == step.transaction;
+    let mut earlier = steps[..index].iter().filter(is_sibling);
+    if step.statement.kind == Kind::End {
+        // A commit publishes every write, and releases every lock.
+        earlier.for_each(|it| footprint.extend(&it.statement.footprint));
+    } else if !earlier.any(|it| it.statement.kind == Kind::Read) {
+        // It may take the snapshot from which the later statements read.
+        for later in steps[index..].iter().filter(is_sibling).map(|it| &it.statement.footprint) {
+            footprint.reads.extend(&later.reads);
+            footprint.is_unknown |= later.is_unknown;
+        }
+    }
+    footprint
+}

@@ -1,0 +1,348 @@
+//! Runs one schedule from the seed, and records what happened.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tokio::time::{self, Duration};
+
+use crate::{
+    app::{
+        judge::{
+            comparison::{
+                clock::{self, Clock},
+                record,
+            },
+            observation,
+            outcome::{Outcome, Violation},
+        },
+        project::{ignore::Ignored, settings::Project},
+        proxy::gate::{OPERATION_SLOTS, SLOTS},
+        run::{
+            actors::{Actors, Conditions, OperationState, Performed, WATCH},
+            background_work::Background,
+            cast::Cast,
+            history::{self, Ending, Run},
+            replay_flag::{A, B, FaultKind},
+            timing::Timing,
+        },
+        search::explorer::{Plan, TracedStep},
+        statement::parsed::Kind,
+        testbed::{commands::Identity, lifecycle::Testbed},
+    },
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured},
+        process_group::Process,
+        redis_command::KeyId,
+        resp::shorten,
+        scheduler::{self, Change, Deviation, Trace},
+    },
+};
+
+/// The most rows of an invariant's result that are kept.
+const VIOLATIONS_MAX: usize = 10;
+/// The most Redis keys that are compared.
+const KEYS_MAX: usize = 200;
+/// How long a process may take to print the error of a request that has failed.
+const LOG_DELAY: Duration = Duration::from_millis(150);
+
+/// What the first runs have taught about the application. Every testbed gets a copy.
+#[derive(Clone, Default)]
+pub(crate) struct Calibration {
+    pub timing: Timing,
+    pub background: Background,
+    /// Why the applications are restarted for each run.
+    pub restart_reason: Option<String>,
+    /// Whether commands send their requests through Locklab, which then sees the responses.
+    pub is_relayed: bool,
+    /// The Redis keys that are compared.
+    pub keys: BTreeSet<KeyId>,
+}
+
+pub(crate) struct Runner<'a> {
+    pub testbed: Testbed<'a>,
+    pub ignored: Ignored,
+    pub calibration: Calibration,
+}
+
+impl<'a> Runner<'a> {
+    pub(crate) fn new(testbed: Testbed<'a>) -> Self {
+        let ignored = Ignored::new(&testbed.commands.project.ignore, testbed.heartbeats.clone());
+        Self { testbed, ignored, calibration: Calibration::default() }
+    }
+
+    pub(crate) fn project(&self) -> &'a Project {
+        self.testbed.commands.project
+    }
+
+    pub(crate) async fn reset(&mut self) -> Measured<()> {
+        let restarts = self.calibration.restart_reason.is_some();
+        Box::pin(self.testbed.reset(&|table| self.ignored.has(table), restarts)).await
+    }
+
+    /// Runs a plan whose fault is a rejection. The run has its output, but no outcome.
+    pub(crate) async fn probe(
+        &mut self,
+        cast: &Cast<'_>,
+        plan: &Plan,
+        conditions: &Conditions,
+    ) -> Measured<Run> {
+        self.reset().await?;
+        let identities = self.prepare(cast).await?;
+        let run = Box::pin(self.perform(cast, plan, conditions, &identities)).await?;
+        let has_open_transaction =
+            self.testbed.gate().borrow().clients.iter().any(|it| it.transactions > 0);
+        let has_exited = self.testbed.processes.iter().flatten().any(|it| it.status().is_some());
+        if run.trace.is_empty() || has_open_transaction || has_exited {
+            self.testbed.stop_all().await?;
+        }
+        self.testbed.await_disconnects(&Vec::from_iter(0..OPERATION_SLOTS)).await?;
+        Ok(run)
+    }
+
+    pub(crate) async fn run(&mut self, cast: &Cast<'_>, plan: &Plan) -> Measured<Run> {
+        self.run_under(cast, plan, &Conditions::default()).await
+    }
+
+    pub(crate) async fn run_under(
+        &mut self,
+        cast: &Cast<'_>,
+        plan: &Plan,
+        conditions: &Conditions,
+    ) -> Measured<Run> {
+        self.reset().await?;
+        let start = clock::unix_now();
+        let identities = self.prepare(cast).await?;
+        let performed = Box::pin(self.perform(cast, plan, conditions, &identities)).await;
+        // A statement that the undo log has broken may be why the run failed.
+        let mut steps = Vec::new();
+        self.testbed.gate().send_modify(|it| steps = it.end_run());
+        let steps = performed.as_ref().map_or(&steps, |run| &run.steps);
+        if let Some(step) =
+            steps.iter().find(|it| it.statement.defeats_undo_log && self.testbed.has_undo_log)
+        {
+            return self
+                .testbed
+                .context
+                .require_copy(format!("the application runs `{}`", step.statement.text));
+        }
+        let mut run = performed?;
+        let clock = Clock { start, length: clock::unix_now() - start };
+        if conditions.is_watched && !cast.has_workers() && self.project().serve.is_some() {
+            time::sleep(WATCH).await;
+        }
+        self.testbed.await_disconnects(&Vec::from_iter(0..OPERATION_SLOTS)).await?;
+        self.require_same_schema(&run, conditions).await?;
+        run.outcome = Box::pin(self.read_outcome(&run, clock)).await?;
+        observation::complete(&mut run);
+        if !conditions.is_warm_up {
+            self.calibration.background.check(&self.testbed, &self.ignored)?;
+        }
+        if plan.pauses.is_empty() || !self.testbed.has_undo_log {
+            self.testbed.spread_sequences().await?;
+        }
+        Ok(run)
+    }
+
+    /// Runs the `prepare` of both operations, also if only one of them runs, so that all runs have
+    /// the same rows of theirs.
+    async fn prepare(&mut self, cast: &Cast<'_>) -> Measured<Vec<Identity>> {
+        let mut identities: Vec<Identity> = Vec::new();
+        for (slot, operation) in cast.operations() {
+            let mut at = self.testbed.addresses[slot];
+            if self.calibration.is_relayed {
+                at.app = self.testbed.relays[slot];
+            }
+            let mut identity = Identity { at, buyer: cast.actors[slot].buyer, token: None };
+            if slot == B && cast.is_retry {
+                identity.token.clone_from(&identities[A].token);
+                self.testbed
+                    .gate()
+                    .send_modify(|it| it.clients[B].cookies = it.clients[A].cookies.clone());
+            } else if let Some(script) = &operation.prepare {
+                self.testbed.gate().send_modify(|it| it.clients[slot].is_preparing = true);
+                let process = self.testbed.commands.spawn_shell(script, &identity)?;
+                identity.token = Some(self.await_token(&process, slot).await?);
+                self.testbed.gate().send_modify(|it| it.clients[slot].is_preparing = false);
+            }
+            identities.push(identity);
+        }
+        Ok(identities)
+    }
+
+    async fn await_token(&mut self, prepare: &Process, slot: usize) -> Measured<String> {
+        let patience = self.project().patience;
+        self.testbed.commands.await_exit(prepare, patience).await;
+        let reason = match prepare.status() {
+            Some(status) if status.success() => {
+                self.testbed.await_disconnects(&[slot]).await?;
+                let [stdout, _] = prepare.streams().await;
+                let token = stdout.lines().map(str::trim).rfind(|it| !it.is_empty());
+                return Ok(token
+                    .unwrap_or_default()
+                    .replace('\0', "")
+                    .chars()
+                    .take(32 << 10)
+                    .collect());
+            }
+            Some(status) => format!("the command of `prepare` failed ({status})"),
+            None => format!("the command of `prepare` did not end in {}", seconds(patience)),
+        };
+        Err(self.testbed.explain(&reason, slot, Some(prepare)).await)
+    }
+
+    /// Everything of a run but its outcome.
+    async fn perform(
+        &mut self,
+        cast: &Cast<'_>,
+        plan: &Plan,
+        conditions: &Conditions,
+        identities: &[Identity],
+    ) -> Measured<Run> {
+        let processes = self.testbed.processes.each_ref();
+        let offsets = processes.map(|it| it.as_ref().map_or(0, Process::output_length));
+        let mut schedule = plan.schedule();
+        let fault = conditions.fault;
+        schedule
+            .deviations
+            .extend(fault.map(|it| Deviation { before: it.step, change: Change::Inject(it.kind) }));
+        let timing = &mut self.calibration.timing;
+        let mut actors =
+            Actors::start(&mut self.testbed, timing, cast, plan, conditions, identities)?;
+        let no_trace = || Trace { steps: Vec::new(), applied: 0, is_complete: false };
+        let trace = if plan.order.is_empty() {
+            Ok(no_trace())
+        } else {
+            scheduler::run(&mut actors, &schedule).await
+        };
+        // After a rejection, only the output matters.
+        let is_probe = fault.is_some_and(|it| it.kind == FaultKind::Rejection);
+        let trace = trace.or_else(|error| if is_probe { Ok(no_trace()) } else { Err(error) })?;
+        let Actors { operations, exited, events, performed, longest_sleep, .. } = actors;
+        let mut steps = Vec::new();
+        let mut exchanges = Vec::new();
+        self.testbed.gate().send_modify(|it| {
+            exchanges = std::mem::take(&mut it.exchanges);
+            steps = it.end_run();
+        });
+        let mut endings = BTreeMap::new();
+        for (role, operation) in
+            operations.iter().enumerate().filter(|(role, _)| plan.order.contains(role))
+        {
+            endings.insert(role, ending(operation).await);
+        }
+        if fault.is_some() || exchanges.iter().any(|it| it.status == Some(500) || it.is_dropped) {
+            time::sleep(LOG_DELAY).await;
+        }
+        let log = |slot: usize| {
+            let exited = exited.iter().find(|(it, _)| *it == slot).map(|(_, process)| process);
+            let process = exited.or(self.testbed.processes[slot].as_ref());
+            process.map(|it| it.output_since(offsets[slot])).unwrap_or_default()
+        };
+        let traced = |(Performed { index, position, is_uncontended }, (id, pauses_before))| {
+            let footprint = history::footprint(&steps, index);
+            (TracedStep { id, position, pauses_before, footprint, is_uncontended }, index)
+        };
+        Ok(Run {
+            plan: plan.clone(),
+            fault,
+            trace: performed.into_iter().zip(trace.steps).map(traced).collect(),
+            steps,
+            events,
+            reached: trace.applied,
+            exchanges,
+            endings,
+            logs: (0..SLOTS).map(log).collect(),
+            outcome: Outcome::default(),
+            longest_sleep,
+        })
+    }
+
+    /// The undo log would miss the rows of a new table, and could not remove it.
+    async fn require_same_schema(&mut self, run: &Run, conditions: &Conditions) -> Measured<()> {
+        let is_definition = |text: &str| {
+            ["create ", "alter ", "drop ", "rename "].iter().any(|it| text.starts_with(it))
+        };
+        let writes = run.steps.iter().map(|it| &it.statement).filter(|it| it.kind == Kind::Write);
+        let mut parts = writes.flat_map(|it| it.normalized.split(" ; "));
+        if self.testbed.has_undo_log && (conditions.is_warm_up || parts.any(is_definition)) {
+            for store in &mut self.testbed.stores {
+                if store.has_changed_schema().await? {
+                    return self.testbed.context.require_copy("an operation changes the schema");
+                }
+            }
+        }
+        Ok(())
+    }
+
+    async fn read_outcome(&mut self, run: &Run, clock: Clock) -> Measured<Outcome> {
+        let mut outcome = Outcome { clock, ..Outcome::default() };
+        outcome.records = record::of_rows(&self.testbed.changes().await?, &self.ignored);
+        outcome
+            .records
+            .extend(record::of_calls(&self.testbed.gate().borrow().calls, &self.ignored));
+        outcome.violation = self.violation().await?;
+        let Some(redis) = &mut self.testbed.redis else { return Ok(outcome) };
+        outcome.has_expired_lease =
+            observation::has_shared_lease(run, &redis.expired_keys().await?);
+        let known = &mut self.calibration.keys;
+        known.extend(
+            observation::cache_keys(run).into_iter().take(KEYS_MAX.saturating_sub(known.len())),
+        );
+        for key in &*known {
+            outcome
+                .keys
+                .extend(redis.read(key).await?.map(|it| (key.clone(), record::normalized(&it))));
+        }
+        Ok(outcome)
+    }
+
+    /// The first invariant that the present rows violate.
+    pub(crate) async fn violation(&mut self) -> Measured<Option<Violation>> {
+        for query in &self.project().invariants {
+            let mut rows =
+                self.testbed.stores[0].read(query).await.map_err(|Inconclusive(error)| {
+                    Inconclusive(format!("the query of --invariant failed: {error}"))
+                })?;
+            if !rows.is_empty() {
+                rows.truncate(VIOLATIONS_MAX);
+                return Ok(Some(Violation { query: query.clone(), rows }));
+            }
+        }
+        Ok(None)
+    }
+
+    /// Adds the response and the output of an operation in this run to the reason for a failure.
+    pub(crate) async fn explain(&self, reason: &str, run: &Run, slot: usize) -> Inconclusive {
+        let Inconclusive(mut text) = self.testbed.explain(reason, slot, None).await;
+        let ending = run.endings.get(&slot);
+        let output = ending
+            .map(|it| format!("{}\n{}", it.stdout.trim(), it.stderr.trim()))
+            .unwrap_or_default();
+        let output = self.testbed.commands.environment.login.mask(&output);
+        let lines: Vec<String> =
+            output.trim().lines().rev().take(25).map(|it| shorten(it, 300)).collect();
+        if !lines.is_empty() {
+            text += "\nOutput of the command:";
+            lines.iter().rev().for_each(|line| text += &format!("\n  {line}"));
+        } else if let Some(exchange) = run.exchanges_of(slot).next_back() {
+            text += &format!("\n{}", exchange.describe());
+        }
+        Inconclusive(text)
+    }
+}
+
+async fn ending(operation: &OperationState) -> Ending {
+    let execution = operation.execution.as_ref();
+    let process = execution.and_then(|it| it.process());
+    let [stdout, stderr] = match process {
+        Some(process) => process.streams().await,
+        None => Default::default(),
+    };
+    Ending {
+        has_succeeded: execution.and_then(|it| it.has_succeeded()).unwrap_or(false),
+        exit: process.and_then(Process::status),
+        stdout,
+        stderr,
+        at: operation.ended,
+    }
+}

@@ -1,0 +1,140 @@
+//! Compares the steps of serial runs: with each other, and between the two operations.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    app::{
+        judge::comparison::{
+            pattern::{Pattern, Sample},
+            record::Record,
+        },
+        proxy::gate::Step,
+        run::{
+            history::Run,
+            replay_flag::{A, B},
+        },
+        statement::parsed::Kind,
+    },
+    engine::scheduler::Role,
+};
+
+/// Between two runs this many seconds apart, a clock in whole seconds has moved on.
+const CLOCK_GAP_MIN: f64 = 1.1;
+
+/// Whether the same operations succeed, and change the same number of rows in the same columns.
+pub(crate) fn are_alike(one: &Run, other: &Run) -> bool {
+    let effects = [one, other].map(|it| it.outcome.effects().cloned().collect::<Vec<Record>>());
+    let samples = [0, 1].map(|it| Sample { records: &effects[it], clock: one.outcome.clock });
+    one.outcome.succeeded == other.outcome.succeeded && Pattern::learn(&samples).is_some()
+}
+
+/// The steps of the first run that a later run lacks.
+pub(crate) fn skipped_steps<'a>(
+    first: &'a Run,
+    later: &Run,
+) -> impl Iterator<Item = &'a Step> + Clone + use<'a> {
+    let labels: BTreeSet<u32> = later.steps.iter().map(|it| it.statement.label()).collect();
+    first
+        .steps_of(A)
+        .chain(first.steps_of(B))
+        .filter(move |it| !labels.contains(&it.statement.label()))
+}
+
+/// A read of a table that operations write, which only the first run sent. Its cached result
+/// outlives a restore of the seed.
+pub(crate) fn cached_read<'a>(first: &'a Run, later: &Run) -> Option<(&'a Step, &'a String)> {
+    let written: BTreeSet<&String> = first
+        .steps
+        .iter()
+        .filter(|it| it.has_effect())
+        .filter_map(|it| it.statement.target.as_ref())
+        .collect();
+    let mut reads = skipped_steps(first, later).filter(|it| it.statement.kind == Kind::Read);
+    reads.find_map(|step| {
+        Some((step, step.statement.tables.iter().find(|it| written.contains(it))?))
+    })
+}
+
+/// Why the application must be restarted for each run.
+pub(crate) fn restart_reason(first: &Run, later: &Run) -> String {
+    let any = skipped_steps(first, later).find_map(|it| Some((it, it.statement.tables.first()?)));
+    match cached_read(first, later).or(any) {
+        Some((step, table)) => format!(
+            "only its first run sent `{}`, so it probably caches {table} in memory. Turn that cache \
+             off to make the check faster",
+            step.statement.text
+        ),
+        None => "a later run of the same statements ended differently, so it keeps state in memory"
+            .to_owned(),
+    }
+}
+
+/// Whether swapping the two operations changes no statement and no value, except for the values
+/// that also differ between `forward` and its `repeat`.
+pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool {
+    fn words(step: &Step) -> Vec<&str> {
+        let statement = &step.statement;
+        let texts = statement.clauses.values.iter().chain([&statement.full_text]);
+        texts.flat_map(|it| it.split(|it: char| !it.is_alphanumeric())).collect()
+    }
+    let is_same = |[own, again, swapped]: [&Step; 3]| {
+        let [own_words, again, other] = [own, again, swapped].map(words);
+        let differs_only_by_chance = || {
+            other.len() == own_words.len()
+                && own_words
+                    .iter()
+                    .zip(&again)
+                    .zip(&other)
+                    .all(|((own, again), other)| own == other || own != again)
+        };
+        own.statement.label() == swapped.statement.label()
+            && (own_words.len() != again.len() || differs_only_by_chance())
+    };
+    [(A, B), (B, A)].into_iter().all(|(role, other)| {
+        let [own, again, swapped] =
+            [forward.steps_of(role), repeat.steps_of(role), backward.steps_of(other)]
+                .map(Iterator::collect::<Vec<_>>);
+        own.len() == again.len()
+            && own.len() == swapped.len()
+            && (0..own.len()).all(|index| is_same([own[index], again[index], swapped[index]]))
+    })
+}
+
+/// Whether two runs of one order show that no statement carries a clock reading: they are seconds
+/// apart, and send the same text. A Redis key may expire, so it always counts as a clock.
+pub(crate) fn sends_no_time(first: &Run, repeat: &Run) -> bool {
+    let is_same = |(one, other): (&Step, &Step)| {
+        one.statement.kind < Kind::Redis && one.statement.full_text == other.statement.full_text
+    };
+    let [start, end] = [first, repeat].map(|it| it.outcome.clock);
+    end.start - (start.start + start.length) >= CLOCK_GAP_MIN
+        && first.steps.len() == repeat.steps.len()
+        && first.steps.iter().zip(&repeat.steps).all(is_same)
+}
+
+/// Whether an operation sends the same writes in different orders, as a loop over a set does.
+pub(crate) fn order_varies(runs: &[&Run]) -> bool {
+    let values = |run: &Run, role: Role| -> BTreeSet<String> {
+        run.steps_of(role).flat_map(|it| it.statement.clauses.filter_values.clone()).collect()
+    };
+    let is_permuted = |one: &Run, other: &Run, role: Role| {
+        let shared = &values(one, role) & &values(other, role);
+        let [mut one, mut other] = [one, other].map(|run| {
+            let writes = run
+                .steps_of(role)
+                .map(|it| &it.statement)
+                .filter(|it| !it.footprint.writes.is_empty());
+            let stable = |values: &[String]| {
+                values.iter().filter(|it| shared.contains(*it)).cloned().collect::<Vec<_>>()
+            };
+            writes.map(|it| (it.label(), stable(&it.clauses.filter_values))).collect::<Vec<_>>()
+        });
+        let differs = one != other;
+        one.sort();
+        other.sort();
+        differs && one == other
+    };
+    runs.iter().any(|one| {
+        runs.iter().any(|other| [A, B].into_iter().any(|role| is_permuted(one, other, role)))
+    })
+}

@@ -1,0 +1,410 @@
+//! Runs the schedules that the explorer chooses for one pair of operations, and the faults of an
+//! idempotent one.
+
+use std::collections::BTreeSet;
+
+use futures_util::future::try_join_all;
+use tokio::time::{Duration, Instant};
+
+use crate::{
+    app::{
+        diagnosis::{anomaly, source_lines::SourceLines},
+        judge::{
+            rules::Harm,
+            verdict::{Severity, Verdict},
+        },
+        proxy::gate::Step,
+        run::{
+            actors::{Conditions, Event},
+            history::Run,
+            replay_flag::{A, B, Fault, FaultKind, Replay, WORKER},
+            runner::Runner,
+        },
+        search::{
+            confirmation::{self, Confirmation},
+            explorer::{Depth, Explorer, Plan, TracedStep},
+            findings::{Finding, PairResult},
+            fix_trial::FixResult,
+        },
+        statement::parsed::{Interior, Kind},
+    },
+    engine::{flags::seconds, inconclusive::Measured},
+};
+
+/// The search of a pair ends with this many distinct findings.
+const FINDINGS_MAX: usize = 5;
+/// How often a replayed schedule must pass: usually, and if the order of statements varies.
+const REPLAY_PASSES: usize = 2;
+const VARYING_REPLAY_PASSES: usize = 30;
+/// How often each single pause runs if the order of statements varies.
+const VARYING_ROUNDS: usize = 5;
+
+pub(crate) struct Search<'s, 'a> {
+    /// The first one also runs the serial orders and the replays.
+    pub runners: &'s mut [Runner<'a>],
+    pub result: &'s mut PairResult<'a>,
+    pub deadline: Option<Instant>,
+}
+
+impl Search<'_, '_> {
+    /// `explores_pauses` is false if an earlier search has covered them.
+    pub(crate) async fn run(&mut self, explores_pauses: bool) -> Measured<()> {
+        let serial = &self.result.baseline.serial;
+        self.result.unentered = unentered(&serial[A]).collect();
+        if let Some(run) = serial.iter().find(|it| it.outcome.violation.is_some()).cloned() {
+            return self.examine(&run, &Conditions::default()).await;
+        }
+        if let Some(replay) = &self.runners[0].project().replay
+            && self.replay(replay).await?
+        {
+            return Ok(());
+        }
+        if self.result.baseline.cast.is_retry {
+            self.inject_faults().await?;
+        }
+        if explores_pauses && self.result.failures().next().is_none() {
+            self.explore().await?;
+            self.find_window_end().await?;
+        }
+        self.compare_orders().await
+    }
+
+    fn is_out_of_time(&mut self) -> bool {
+        let is_late =
+            self.deadline.is_some_and(|it| Instant::now() >= it) && self.result.schedules() > 0;
+        self.result.is_out_of_time |= is_late;
+        is_late
+    }
+
+    /// Returns false if the statements have changed, so that the schedule no longer applies.
+    async fn replay(&mut self, replay: &Replay) -> Measured<bool> {
+        let baseline = &self.result.baseline;
+        let plan =
+            Plan { pauses: replay.pauses.clone(), ..baseline.cast.starting_with(replay.first) };
+        let varies = baseline.order_varies || baseline.judge.depends_on_chance();
+        let conditions = self.conditions(replay.fault);
+        for pass in 0..if varies { VARYING_REPLAY_PASSES } else { REPLAY_PASSES } {
+            self.runners[0].testbed.context.progress("Replaying the schedule");
+            let run =
+                self.runners[0].run_under(&self.result.baseline.cast, &plan, &conditions).await?;
+            if pass == 0 {
+                if !run.is_complete() {
+                    return Ok(false);
+                }
+                self.result.is_replay = true;
+                match plan.pauses.len() {
+                    0 => self.result.faults = 1,
+                    pauses => self.result.coverage.run[pauses - 1] = 1,
+                }
+            }
+            self.examine(&run, &conditions).await?;
+            if !self.result.findings.is_empty() {
+                break;
+            }
+        }
+        Ok(true)
+    }
+
+    fn conditions(&self, fault: Option<Fault>) -> Conditions {
+        let alone = self.result.baseline.alone(A);
+        let mut lasting_keys = BTreeSet::new();
+        for step in alone.steps_of(A) {
+            let releases = step.statement.is_script()
+                || step
+                    .statement
+                    .commands
+                    .iter()
+                    .any(|(name, _)| name == "DEL" || name == "UNLINK");
+            for key in step.written_keys() {
+                // A script that comes back to a key most likely releases it.
+                if !lasting_keys.insert(key.clone()) && releases {
+                    lasting_keys.remove(&key);
+                }
+            }
+        }
+        Conditions { fault, lasting_keys, ..Conditions::default() }
+    }
+
+    /// Runs the operation twice: once undisturbed, and then with each fault in the first run.
+    async fn inject_faults(&mut self) -> Measured<()> {
+        let twice = self.result.baseline.serial[A].clone();
+        self.result.faults += 1;
+        self.examine(&twice, &Conditions::default()).await?;
+        let project = self.runners[0].project();
+        let mut faults = faults(self.result.baseline.alone(A));
+        faults.retain(|fault| project.shard.owns(fault.step));
+        let limit =
+            if project.budget.covers_single_pauses { usize::MAX } else { project.budget.schedules };
+        for (number, fault) in faults.iter().enumerate() {
+            if self.result.failures().next().is_some() {
+                break;
+            }
+            if number >= limit || self.is_out_of_time() {
+                self.result.faults_left_out += faults.len() - number;
+                break;
+            }
+            self.runners[0].testbed.context.progress(format!(
+                "Interrupting the operation: {number} of {} faults",
+                faults.len()
+            ));
+            let conditions = self.conditions(Some(*fault));
+            let run = self.runners[0]
+                .run_under(&self.result.baseline.cast, &twice.plan, &conditions)
+                .await?;
+            if run.is_complete() {
+                self.result.faults += 1;
+                self.examine(&run, &conditions).await?;
+            } else {
+                self.result.faults_left_out += 1;
+            }
+        }
+        Ok(())
+    }
+
+    async fn explore(&mut self) -> Measured<()> {
+        let project = self.runners[0].project();
+        let baseline = &self.result.baseline;
+        let mut explorer = Explorer::new(project.budget, project.shard);
+        let steady = steady_labels(&baseline.serial);
+        baseline.serial.iter().for_each(|run| explorer.observe(&run.traced()));
+        for run in &baseline.serial[..if baseline.is_symmetric { 1 } else { 2 }] {
+            explorer.branch_from(&run.plan, &pausable(run, &steady));
+        }
+        let mut spent = Duration::ZERO;
+        let mut attempts = 0;
+        loop {
+            self.result.coverage = explorer.coverage();
+            let depth = self.depth();
+            let remaining = explorer.remaining(depth);
+            if remaining == 0 || self.result.findings.len() >= FINDINGS_MAX || self.is_out_of_time()
+            {
+                return Ok(());
+            }
+            self.show_progress(remaining, spent.checked_div(attempts));
+            let plans: Vec<Plan> =
+                std::iter::from_fn(|| explorer.next(depth)).take(self.runners.len()).collect();
+            if plans.is_empty() {
+                return Ok(());
+            }
+            attempts += plans.len() as u32;
+            let calibration = self.runners[0].calibration.clone();
+            let cast = &self.result.baseline.cast;
+            let runs = self.runners.iter_mut().zip(&plans).map(|(runner, plan)| {
+                runner.calibration.clone_from(&calibration);
+                runner.run(cast, plan)
+            });
+            let started = Instant::now();
+            let runs = try_join_all(runs).await?;
+            spent += started.elapsed();
+            for run in runs {
+                explorer.record(&run.plan, &pausable(&run, &steady), run.reached);
+                self.result.coverage = explorer.coverage();
+                if run.is_complete() {
+                    self.examine(&run, &Conditions::default()).await?;
+                    self.repeat_if_varying(&run.plan).await?;
+                }
+            }
+        }
+    }
+
+    async fn repeat_if_varying(&mut self, plan: &Plan) -> Measured<()> {
+        let rounds = if self.result.baseline.order_varies && plan.pauses.len() == 1 {
+            VARYING_ROUNDS
+        } else {
+            1
+        };
+        for _ in 1..rounds {
+            if self.result.failures().next().is_none() && !self.is_out_of_time() {
+                let run = self.runners[0].run(&self.result.baseline.cast, plan).await?;
+                self.examine(&run, &Conditions::default()).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// After a lesser finding, the search goes on further, because a worse one would outrank it.
+    fn depth(&self) -> Depth {
+        match self.result.failures().map(|it| it.harm.verdict).min() {
+            Some(Verdict::Race | Verdict::Invariant) => Depth::Suspicious,
+            Some(verdict) if verdict < Verdict::Error => Depth::SinglePauses,
+            _ => Depth::All,
+        }
+    }
+
+    fn show_progress(&self, remaining: usize, each: Option<Duration>) {
+        let done = self.result.coverage.run.iter().sum::<usize>();
+        let names = self
+            .result
+            .baseline
+            .cast
+            .names()
+            .map(|it| format!(" {}", it.join(" and ")))
+            .unwrap_or_default();
+        let mut text = format!("Searching{names}: {done} of {} schedules", done + remaining);
+        if let Some(each) = each {
+            let allowed = self
+                .deadline
+                .map_or(Duration::MAX, |it| it.saturating_duration_since(Instant::now()));
+            let left = (each * remaining as u32).min(allowed).as_secs() + 1;
+            let left = if left < 120 {
+                seconds(Duration::from_secs(left))
+            } else {
+                format!("{} min", left.div_ceil(60))
+            };
+            text += &format!(", about {left} left");
+        }
+        match self.result.failures().count() {
+            0 => {}
+            count => text += &format!(", {count} found"),
+        }
+        self.runners[0].testbed.context.progress(text);
+    }
+
+    /// Judges a run, and records what is new and can be confirmed.
+    async fn examine(&mut self, run: &Run, conditions: &Conditions) -> Measured<()> {
+        let PairResult { baseline, findings, .. } = &mut *self.result;
+        let known: Vec<&Harm> = findings.iter().map(|it| &it.harm).collect();
+        match confirmation::confirm(&mut self.runners[0], baseline, run, conditions, &known).await?
+        {
+            Confirmation::Cleared => self.result.conflicts.extend(run.conflicts()),
+            Confirmation::Confirmed(harms) => harms.into_iter().for_each(|it| self.add(it, run)),
+            Confirmation::Unrepeated(harm) => {
+                if self.runners[0].project().severity(harm.verdict) == Severity::Failure {
+                    self.result.unrepeated.get_or_insert_with(|| (harm, run.clone()));
+                }
+            }
+        }
+        self.result.stalled +=
+            usize::from(run.events.iter().any(|it| matches!(it, Event::Stalled(_))));
+        if self.result.unentered.is_empty() {
+            self.result.unentered.extend(unentered(run));
+        }
+        Ok(())
+    }
+
+    fn add(&mut self, harm: Harm, run: &Run) {
+        let finding = Finding {
+            severity: self.runners[0].project().severity(harm.verdict),
+            run: run.clone(),
+            schedule_number: self.result.schedules(),
+            window_end: None,
+            diagnosis: anomaly::diagnose(
+                &harm,
+                run,
+                &self.result.baseline.serial,
+                &self.runners[0].ignored,
+            ),
+            sources: SourceLines::default(),
+            fix: FixResult::Untried,
+            harm,
+        };
+        if finding.severity == Severity::Failure && !self.result.is_replay {
+            let names =
+                self.result.baseline.cast.names().map(|it| format!(" in {}", it.join(" and ")));
+            self.runners[0].testbed.context.notify(&format!(
+                "Found `{}`{}. The check goes on; Ctrl-C prints the report so far.",
+                finding.harm.verdict,
+                names.unwrap_or_default()
+            ));
+        }
+        self.result.findings.push(finding);
+        self.result.findings.sort_by_key(|it| (it.severity, it.harm.verdict));
+    }
+
+    async fn compare_orders(&mut self) -> Measured<()> {
+        // A time or a token may look like a value that depends on the order, until it is repeated.
+        for first in [A, B] {
+            let baseline = &mut self.result.baseline;
+            if baseline.cast.is_retry || baseline.judge.order_dependence().is_none() {
+                return Ok(());
+            }
+            let plan = baseline.cast.starting_with(first);
+            baseline.sample(&mut self.runners[0], &plan, &Conditions::default()).await?;
+        }
+        if let Some(harm) = self.result.baseline.judge.order_dependence() {
+            self.add(harm, &self.result.baseline.serial[B].clone());
+        }
+        Ok(())
+    }
+
+    /// Bisects the later pauses of the same actor for the last one that does the worst harm.
+    async fn find_window_end(&mut self) -> Measured<()> {
+        let is_slow =
+            self.runners[0].calibration.restart_reason.is_some() || self.deadline.is_some();
+        let PairResult { baseline, findings, .. } = &mut *self.result;
+        let Some(finding) =
+            findings.first_mut().filter(|it| it.severity == Severity::Failure && !is_slow)
+        else {
+            return Ok(());
+        };
+        let ([pause], first) = (&finding.run.plan.pauses[..], finding.run.plan.order[0]) else {
+            return Ok(());
+        };
+        let serial = &baseline.serial[first];
+        let own = serial.performed().filter(|(it, _)| it.id.actor == pause.actor);
+        let later: Vec<(&TracedStep, &Step)> = own.skip_while(|(it, _)| it.id != *pause).collect();
+        let mut failing = 0;
+        let mut passing = later.len();
+        while passing - failing > 1 {
+            self.runners[0].testbed.context.progress("Finding where the window closes");
+            let middle = failing.midpoint(passing);
+            let run =
+                self.runners[0].run(&baseline.cast, &serial.plan.with(later[middle].0.id)).await?;
+            let is_same = |it: &Harm| {
+                it.verdict == finding.harm.verdict && finding.harm.is_covered_by([it].into_iter())
+            };
+            if baseline.harms(&run).iter().any(is_same) {
+                failing = middle;
+            } else {
+                passing = middle;
+            }
+        }
+        finding.window_end = later.get(failing).map(|(_, step)| step.statement.text.clone());
+        Ok(())
+    }
+}
+
+/// The round trips of a run that commit on their own.
+fn unentered(run: &Run) -> impl Iterator<Item = String> {
+    let is_closed =
+        |it: &&Step| it.statement.interior == Interior::Closed && it.transaction.is_none();
+    let mut labels = BTreeSet::new();
+    let steps =
+        run.steps.iter().filter(is_closed).filter(move |it| labels.insert(it.statement.label()));
+    steps.map(|it| it.statement.text.clone())
+}
+
+/// The labels that the workers send in every serial run of both operations.
+fn steady_labels(serial: &[Run]) -> BTreeSet<u32> {
+    let labels =
+        |run: &Run| run.steps_of(WORKER).map(|it| it.statement.label()).collect::<BTreeSet<u32>>();
+    &labels(&serial[A]) & &labels(&serial[B])
+}
+
+/// The steps of a run. A worker's occasional Redis commands are its library's, and get no pause.
+fn pausable(run: &Run, steady: &BTreeSet<u32>) -> Vec<TracedStep> {
+    let step = |(traced, step): (&TracedStep, &Step)| {
+        let is_occasional = traced.id.actor == WORKER
+            && step.statement.kind == Kind::Redis
+            && !steady.contains(&traced.id.label);
+        TracedStep { is_uncontended: traced.is_uncontended || is_occasional, ..traced.clone() }
+    };
+    run.performed().map(step).collect()
+}
+
+/// A crash after each write, and a lost reply to each step that makes a write last. Any other crash
+/// leaves what one of these does.
+fn faults(alone: &Run) -> Vec<Fault> {
+    let mut faults = Vec::new();
+    let mut follows_write = false;
+    for (traced, step) in alone.performed().filter(|(it, _)| it.id.actor == A) {
+        let is_end = step.statement.kind == Kind::End;
+        let is_lasting = is_end || step.statement.may_change() && step.transaction.is_none();
+        let kinds = [(follows_write, FaultKind::Crash), (is_lasting, FaultKind::LostReply)];
+        faults.extend(
+            kinds.into_iter().filter(|it| it.0).map(|(_, kind)| Fault { step: traced.id, kind }),
+        );
+        follows_write = is_end || step.statement.may_change();
+    }
+    faults
+}

@@ -1,0 +1,268 @@
+//! Runs two operations one after the other, to learn their correct outcomes.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    app::{
+        judge::{
+            rules::{Harm, Judge},
+            verdict::Verdict,
+        },
+        run::{
+            actors::Conditions,
+            background_work::Background,
+            cast::Cast,
+            history::Run,
+            replay_flag::{A, B},
+            runner::Runner,
+        },
+        search::{
+            explorer::Plan,
+            repeatability::{self, are_alike},
+        },
+        testbed::failure_probe,
+    },
+    engine::{
+        inconclusive::{Inconclusive, Measured},
+        scheduler::Role,
+    },
+};
+
+pub(crate) struct Baseline<'a> {
+    pub cast: Cast<'a>,
+    /// The first run of each order: A first, B first, A alone, B alone, and any others.
+    pub serial: Vec<Run>,
+    pub judge: Judge,
+    /// Whether the schedules in which B starts mirror those in which A does.
+    pub is_symmetric: bool,
+    /// Whether one schedule can pass in one run and fail in the next.
+    pub order_varies: bool,
+    /// Whether the operations store no time, so that their pace cannot change an outcome.
+    pub is_clock_free: bool,
+    /// The orders that were repeated at other paces, to see what a clock or chance can do.
+    pub varied: BTreeSet<Plan>,
+    /// Whether the orders of whole requests are among the references.
+    pub has_request_orders: bool,
+}
+
+/// The serial runs, or the one in which an operation ended as it should not, with that operation.
+type Repeated = Result<Vec<Run>, (Box<Run>, Role)>;
+
+impl<'a> Baseline<'a> {
+    pub(crate) async fn measure(runner: &mut Runner<'_>, cast: Cast<'a>) -> Measured<Self> {
+        let warm_up = warm_up(runner, &cast).await?;
+        let must_succeed = runner.project().operations.len() == 1;
+        if must_succeed && !warm_up.outcome.succeeded.contains(&A) {
+            let reason = "the command failed without concurrency. It must succeed on the seed data";
+            return Err(runner.explain(reason, &warm_up, A).await);
+        }
+        let first = first_sample(runner, &cast, &warm_up).await?;
+        let mut serial = serial_runs(runner, &cast, first, must_succeed).await?;
+        if let Err((run, _)) = &serial
+            && restart_from_now(runner, &warm_up, run)
+        {
+            let first = runner.run(&cast, &warm_up.plan).await?;
+            serial = serial_runs(runner, &cast, first, must_succeed).await?;
+        }
+        let mut serial = match serial {
+            Ok(serial) => serial,
+            Err((run, role)) => return Err(explain_unrepeatable(runner, &cast, &run, role).await),
+        };
+        let mut judge = Judge::default();
+        for run in &serial {
+            judge.add(&run.plan, &run.outcome);
+            learn_timing(runner, run);
+        }
+        let order_varies =
+            repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
+        let repeat = serial.pop();
+        let is_clock_free = !judge.references.iter().any(|it| it.pattern.has_time())
+            && repeat.as_ref().is_some_and(|it| repeatability::sends_no_time(&serial[A], it));
+        let is_symmetric = cast.has_one_operation()
+            && repeat.is_some_and(|it| repeatability::is_symmetric(&serial[A], &it, &serial[B]));
+        if let Some(operation) =
+            cast.actors[A].operation.filter(|_| cast.has_one_operation() && !cast.is_retry)
+            && serial[A].outcome.succeeded.len() == 2
+        {
+            failure_probe::require_failure(&runner.testbed.commands, &operation.action).await?;
+        }
+        Ok(Self {
+            cast,
+            serial,
+            judge,
+            is_symmetric,
+            order_varies,
+            is_clock_free,
+            varied: BTreeSet::new(),
+            has_request_orders: false,
+        })
+    }
+
+    pub(crate) fn alone(&self, role: Role) -> &Run {
+        &self.serial[2 + role]
+    }
+
+    /// Runs a serial order once more. Returns whether its outcome is of a new kind.
+    pub(crate) async fn sample(
+        &mut self,
+        runner: &mut Runner<'_>,
+        plan: &Plan,
+        conditions: &Conditions,
+    ) -> Measured<bool> {
+        let run = runner.run_under(&self.cast, plan, conditions).await?;
+        Ok(run.is_complete() && self.judge.add(plan, &run.outcome))
+    }
+
+    /// What is wrong with a run, as far as the serial runs so far can tell.
+    pub(crate) fn harms(&self, run: &Run) -> Vec<Harm> {
+        if !self.cast.is_retry || !run.plan.pauses.is_empty() {
+            return self.judge.judge(&run.outcome);
+        }
+        let invariant = || {
+            self.judge.judge(&run.outcome).into_iter().find(|it| it.verdict == Verdict::Invariant)
+        };
+        self.judge
+            .judge_retry(&run.outcome, run.fault.is_some())
+            .or_else(invariant)
+            .into_iter()
+            .collect()
+    }
+
+    /// Whether a race could leave a trace.
+    pub(crate) fn has_effects(&self) -> bool {
+        // Two operations may cancel each other out, so the runs of one count too.
+        let mut outcomes = self.serial.iter().take(4).map(|it| &it.outcome);
+        outcomes.any(|it| it.effects().next().is_some() || !it.keys.is_empty())
+    }
+}
+
+/// Fills pools and caches, and learns what the user's processes do on their own.
+async fn warm_up(runner: &mut Runner<'_>, cast: &Cast<'_>) -> Measured<Run> {
+    let plan = cast.starting_with(A);
+    // Only the relay passes the cookies of `prepare` on.
+    let has_prepare = cast.operations().any(|(_, it)| it.prepare.is_some());
+    runner.calibration.is_relayed = has_prepare && runner.project().serve.is_some();
+    Background::forget(&runner.testbed);
+    let job_gap = runner.calibration.timing.job_gap;
+    let conditions = Conditions { is_watched: true, is_warm_up: true, ..Conditions::default() };
+    let run = runner.run_under(cast, &plan, &conditions).await?;
+    learn_timing(runner, &run);
+    let calibration = &mut runner.calibration;
+    let linger = calibration.background.learn(&runner.testbed, &runner.ignored, &run)?;
+    // The operations of that run may have overlapped.
+    let has_slowed = linger > calibration.timing.linger || calibration.timing.job_gap > job_gap;
+    calibration.timing.linger = calibration.timing.linger.max(linger);
+    if has_slowed { runner.run(cast, &plan).await } else { Ok(run) }
+}
+
+fn learn_timing(runner: &mut Runner<'_>, run: &Run) {
+    let timing = &mut runner.calibration.timing;
+    timing.longest_sleep = timing.longest_sleep.max(run.longest_sleep);
+    for (step, _) in run.performed() {
+        let count = timing.occurrences.entry(step.id.label).or_default();
+        *count = (step.id.occurrence + 1).max(*count);
+    }
+}
+
+/// Repeats the warm-up through the relay. If it differs, finds out whether the relay or a cache in
+/// the application is the cause.
+async fn first_sample(runner: &mut Runner<'_>, cast: &Cast<'_>, warm_up: &Run) -> Measured<Run> {
+    let plan = &warm_up.plan;
+    let tries_relay = runner.project().serve.is_some() && !runner.calibration.is_relayed;
+    runner.calibration.is_relayed |= tries_relay;
+    let mut run = runner.run(cast, plan).await?;
+    if tries_relay
+        && !are_alike(warm_up, &run)
+        && !run.exchanges.is_empty()
+        && warm_up.exchanges.is_empty()
+    {
+        runner.calibration.is_relayed = false;
+        let direct = runner.run(cast, plan).await?;
+        // With the same statements, the difference is chance.
+        let is_chance = direct.outcome.succeeded == run.outcome.succeeded
+            && repeatability::skipped_steps(&direct, &run).next().is_none();
+        if are_alike(warm_up, &direct) && !is_chance {
+            return Ok(direct);
+        }
+        runner.calibration.is_relayed = true;
+    }
+    let has_other_steps = repeatability::skipped_steps(warm_up, &run).next().is_some();
+    let has_state = warm_up.outcome.succeeded != run.outcome.succeeded
+        || has_other_steps && !are_alike(warm_up, &run)
+        || repeatability::cached_read(warm_up, &run).is_some();
+    if has_state && restart_from_now(runner, warm_up, &run) {
+        run = runner.run(cast, plan).await?;
+    }
+    Ok(run)
+}
+
+/// Returns false if restarts cannot help.
+fn restart_from_now(runner: &mut Runner<'_>, first: &Run, later: &Run) -> bool {
+    let project = runner.project();
+    let can_help = (project.serve.is_some() || project.worker.is_some())
+        && runner.testbed.has_undo_log
+        && runner.calibration.restart_reason.is_none();
+    if can_help {
+        let reason = repeatability::restart_reason(first, later);
+        runner
+            .testbed
+            .context
+            .notify(&format!("The application is restarted for each run: {reason}."));
+        runner.calibration.restart_reason = Some(reason);
+    }
+    can_help
+}
+
+/// Runs each other order, and then the first one again.
+async fn serial_runs(
+    runner: &mut Runner<'_>,
+    cast: &Cast<'_>,
+    first: Run,
+    must_succeed: bool,
+) -> Measured<Repeated> {
+    let mut plans = vec![cast.starting_with(B), cast.order(&[A], 1), cast.order(&[B], 1)];
+    if cast.has_workers() {
+        plans.extend([cast.order(&[A, B], 2), cast.order(&[B, A], 2)]);
+    }
+    if cast.operations().any(|(_, it)| it.prepare.is_some()) {
+        plans.push(Plan::serial(&[]));
+    }
+    plans.push(first.plan.clone());
+    let mut plans = plans.into_iter();
+    let mut runs: Vec<Run> = Vec::new();
+    let mut run = first;
+    loop {
+        if let Some(&role) = run.plan.order.first() {
+            let succeeds = |run: &Run| run.outcome.succeeded.contains(&role);
+            let mut earlier = runs.iter().filter(|it| it.plan.order.first() == Some(&role));
+            if must_succeed && !succeeds(&run) || earlier.any(|it| succeeds(it) != succeeds(&run)) {
+                return Ok(Err((Box::new(run), role)));
+            }
+        }
+        runs.push(run);
+        let Some(plan) = plans.next() else { return Ok(Ok(runs)) };
+        run = runner.run(cast, &plan).await?;
+    }
+}
+
+async fn explain_unrepeatable(
+    runner: &Runner<'_>,
+    cast: &Cast<'_>,
+    run: &Run,
+    role: Role,
+) -> Inconclusive {
+    let buyer = cast.actors[role].buyer;
+    let reason = match runner.project().operations.len() {
+        1 => format!(
+            "the command failed with BUYER={buyer}, although it ran first on the restored seed data. \
+             Check that the seed suits both buyers, and that the operation keeps no state in files \
+             or other servers"
+        ),
+        _ => format!(
+            "{} succeeds in one run on the restored seed data, and fails in another. Check that it \
+             keeps no state in files or other servers",
+            cast.title(role)
+        ),
+    };
+    runner.explain(&reason, run, role).await
+}

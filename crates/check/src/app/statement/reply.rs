@@ -1,0 +1,111 @@
+//! A server's answer to a step.
+
+use crate::{app::statement::sql_text::VALUE_MAX, engine::resp::shorten};
+
+/// An error by which a database resolves a conflict.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::Display)]
+pub(crate) enum Conflict {
+    #[strum(to_string = "a deadlock")]
+    Deadlock,
+    #[strum(to_string = "a serialization failure")]
+    Serialization,
+    #[strum(to_string = "a constraint violation")]
+    Constraint,
+    #[strum(to_string = "a lock timeout")]
+    LockTimeout,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) enum Reply {
+    /// There is nothing to say.
+    #[default]
+    Done,
+    Rows {
+        /// Empty if the client did not ask for them.
+        columns: Vec<String>,
+        first: Vec<String>,
+        count: usize,
+    },
+    Written {
+        matched: u64,
+        /// MySQL does not count a row that already had the new values.
+        changed: u64,
+    },
+    /// The answer of Redis, or of the stub.
+    Value(String),
+    Error {
+        message: String,
+        conflict: Option<Conflict>,
+    },
+}
+
+impl Reply {
+    pub(crate) fn written(count: u64) -> Self {
+        Self::Written { matched: count, changed: count }
+    }
+
+    pub(crate) fn error(message: &str, conflict: Option<Conflict>) -> Self {
+        Self::Error { message: shorten(message, 200), conflict }
+    }
+
+    pub(crate) fn is_error(&self) -> bool {
+        matches!(self, Self::Error { .. })
+    }
+
+    pub(crate) fn conflict(&self) -> Option<Conflict> {
+        match self {
+            Self::Error { conflict, .. } => *conflict,
+            _ => None,
+        }
+    }
+
+    /// Whether it says that nothing was found, written or granted.
+    pub(crate) fn is_empty(&self) -> bool {
+        let is_nothing = |it: &str| ["", "0", "'f'", "nil", "false", "NULL"].contains(&it);
+        match self {
+            Self::Rows { first, count, .. } => {
+                *count == 0 || matches!(&first[..], [only] if is_nothing(only))
+            }
+            Self::Written { matched, .. } => *matched == 0,
+            Self::Value(value) => value.split(' ').all(is_nothing),
+            Self::Done | Self::Error { .. } => false,
+        }
+    }
+
+    /// For example, `stock=1` or `2 rows`. Of a row with several columns, it shows those that
+    /// `is_deciding` selects, or else the first few.
+    pub(crate) fn summary(&self, is_deciding: impl Fn(&str) -> bool) -> String {
+        let rows = |count: u64| format!("{count} row{}", if count == 1 { "" } else { "s" });
+        match self {
+            Self::Done => String::new(),
+            Self::Rows { count: 0, .. } => "no rows".to_owned(),
+            Self::Rows { columns, first, count } => {
+                let named = columns.iter().zip(first).filter(|(name, _)| is_deciding(name));
+                let named: Vec<String> = named.map(|(name, it)| format!("{name}={it}")).collect();
+                let row = match named.len() {
+                    0 => format!("({})", shorten(&first.join(", "), VALUE_MAX)),
+                    _ => named.join(", "),
+                };
+                if *count == 1 { row } else { format!("{row} and {} more", count - 1) }
+            }
+            Self::Written { matched, changed: 0 } if *matched > 0 => {
+                format!("{}, unchanged", rows(*matched))
+            }
+            Self::Written { matched, .. } => rows(*matched),
+            Self::Value(value) => value.clone(),
+            Self::Error { message, .. } => format!("ERROR {message}"),
+        }
+    }
+}
+
+/// A value of the wire protocols as a short SQL literal.
+pub(crate) fn literal(bytes: &[u8]) -> String {
+    match str::from_utf8(bytes) {
+        Ok(text) if text.len() <= VALUE_MAX && text.parse::<f64>().is_ok() => text.to_owned(),
+        Ok(text) if !text.contains('\0') => format!("'{}'", shorten(text, VALUE_MAX)),
+        _ => {
+            let digits: String = bytes.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
+            format!("0x{digits}{}", if bytes.len() > 8 { "…" } else { "" })
+        }
+    }
+}

@@ -1,0 +1,440 @@
+//! Splits SQL into tokens, which is enough to name, classify and display a statement.
+
+use crate::{app::statement::dialect::Dialect, engine::resp::shorten};
+
+/// The most characters of a value that are displayed, or compared as a key.
+pub(crate) const VALUE_MAX: usize = 40;
+
+/// A longer select list is displayed as an ellipsis.
+const SELECT_LIST_MAX: usize = 30;
+/// The most characters of a statement that a report has.
+const LINE_MAX: usize = 20_000;
+/// Tokens take many times the memory of their text.
+const TOKENS_MAX: usize = 100_000;
+const PLAIN_COMMANDS: &str = "begin call commit delete do end insert lock merge notify release \
+    replace rollback savepoint select set start unlock update with";
+/// The most values, conditions and assignments that are kept of a statement.
+const TERMS_MAX: usize = 64;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum TokenKind {
+    /// A keyword, or an identifier without its quotes.
+    Word,
+    Literal,
+    /// `$1` or `?`, with the index of its value.
+    Parameter(usize),
+    Symbol,
+}
+
+#[derive(Debug, Clone, Copy)]
+struct Token<'a> {
+    kind: TokenKind,
+    text: &'a str,
+    follows_space: bool,
+    /// The offset after it in the source.
+    end: usize,
+}
+
+impl Token<'_> {
+    fn is(&self, text: &str) -> bool {
+        self.kind != TokenKind::Literal && self.text.eq_ignore_ascii_case(text)
+    }
+
+    /// The value of a literal, a number or a parameter, without quotes.
+    fn value(&self, parameters: &[String]) -> Option<String> {
+        let is_constant = self.text.starts_with(|it: char| it.is_ascii_digit())
+            || ["true", "false"].iter().any(|it| self.is(it));
+        let text = match self.kind {
+            TokenKind::Parameter(index) => parameters.get(index)?,
+            TokenKind::Literal => self.text,
+            TokenKind::Word if is_constant => self.text,
+            TokenKind::Word | TokenKind::Symbol => return None,
+        };
+        Some(shorten(text.trim_matches('\''), VALUE_MAX))
+    }
+}
+
+/// A column that an `UPDATE` sets, or an `INSERT` fills.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Assignment {
+    pub column: String,
+    /// Whether the database computes it from its present value, as in `n = n + 1`.
+    pub is_relative: bool,
+}
+
+/// What a statement says about rows. Names are in lower case.
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) struct Clauses {
+    /// Every value, in order.
+    pub values: Vec<String>,
+    /// The values after `WHERE`.
+    pub filter_values: Vec<String>,
+    /// The columns that must equal a value.
+    pub equalities: Vec<String>,
+    /// Whether there is another kind of condition, such as a range.
+    pub has_other_filter: bool,
+    /// The `SET` list of an update or an upsert.
+    pub assignments: Vec<Assignment>,
+}
+
+/// One or more statements, without comments.
+pub(crate) struct Sql<'a> {
+    source: &'a str,
+    tokens: Vec<Token<'a>>,
+    /// The last block comment, where sqlcommenter and Rails name the caller.
+    pub comment: Option<&'a str>,
+    pub is_truncated: bool,
+}
+
+impl<'a> Sql<'a> {
+    pub(crate) fn parse(source: &'a str, dialect: Dialect) -> Self {
+        let mut tokens = Vec::new();
+        let mut comment = None;
+        let mut parameters = 0;
+        let mut follows_space = false;
+        let mut end = 0;
+        while end < source.len() && tokens.len() < TOKENS_MAX {
+            let (length, kind) = scan(&source[end..], dialect, parameters);
+            let token = &source[end..end + length];
+            end += length;
+            if let Some(kind) = kind {
+                parameters += usize::from(matches!(kind, TokenKind::Parameter(_)));
+                let is_word = kind == TokenKind::Word;
+                let text = if is_word { token.trim_matches(['"', '`']) } else { token };
+                tokens.push(Token { kind, text, follows_space, end });
+            }
+            comment = token.strip_prefix("/*").and_then(|it| it.strip_suffix("*/")).or(comment);
+            follows_space = kind.is_none();
+        }
+        Self { source, tokens, comment, is_truncated: end < source.len() }
+    }
+
+    /// The source of each statement. `None` if a semicolon may be part of one, as in the body of a
+    /// procedure.
+    pub(crate) fn statements(&self) -> Option<Vec<&'a str>> {
+        let is_plain = |words: &Vec<String>| {
+            words.first().is_some_and(|first| PLAIN_COMMANDS.split(' ').any(|it| it == first))
+                && !words.iter().any(|it| it == "atomic")
+        };
+        // MySQL executes these comments, which are no tokens.
+        let has_code_comment = ["/*!", "/*M!"].iter().any(|it| self.source.contains(it));
+        if self.is_truncated || has_code_comment || !self.words().iter().all(is_plain) {
+            return None;
+        }
+        let mut start = 0;
+        let parts = self.tokens.split_inclusive(|token| token.is(";")).filter_map(|tokens| {
+            let end = tokens.last()?.end;
+            let text = &self.source[std::mem::replace(&mut start, end)..end];
+            (!tokens[0].is(";")).then_some(text)
+        });
+        Some(parts.collect())
+    }
+
+    /// Whether this lower-case text occurs anywhere, as in the body of a `DO` block.
+    pub(crate) fn mentions(&self, text: &str) -> bool {
+        self.source.to_lowercase().contains(text)
+    }
+
+    /// The source with `clause` after its last token, before any semicolon or comment.
+    pub(crate) fn with_clause(&self, clause: &str) -> String {
+        let end = self.tokens.iter().rfind(|token| !token.is(";")).map_or(0, |token| token.end);
+        format!("{} {clause}{}", &self.source[..end], &self.source[end..])
+    }
+
+    pub(crate) fn clauses(&self, parameters: &[String]) -> Clauses {
+        let tokens = &self.tokens;
+        let values = |tokens: &[Token<'_>]| {
+            tokens.iter().filter_map(|token| token.value(parameters)).take(TERMS_MAX).collect()
+        };
+        let filter = after(tokens, "where");
+        let filter = until(filter, &["order", "limit", "group", "fetch", "returning", "for"]);
+        let is_equality = |it: &&[Token<'_>]| it[1].is("=") && it[2].value(parameters).is_some();
+        let equalities = filter.windows(3).filter(is_equality).map(|it| it[0]);
+        let equalities = equalities.filter(|column| column.kind == TokenKind::Word);
+        let others = ["<", ">", "!", "&", "(", "between", "like", "ilike", "in", "is", "not", "or"];
+        let is_grouping = |(index, token): &(usize, &Token<'_>)| {
+            token.is("(")
+                && (*index == 0 || filter[index - 1].is("and") || filter[index - 1].is("("))
+        };
+        let conjunctions = filter.iter().filter(|token| token.is("and")).count();
+        let mut operators = filter.iter().enumerate().filter(|it| !is_grouping(it));
+        let equalities: Vec<String> =
+            equalities.take(TERMS_MAX).map(|it| it.text.to_lowercase()).collect();
+        Clauses {
+            values: values(tokens),
+            filter_values: values(filter),
+            has_other_filter: operators.any(|(_, it)| others.iter().any(|other| it.is(other)))
+                || !filter.is_empty() && equalities.len() <= conjunctions,
+            equalities,
+            assignments: assignments(tokens),
+        }
+    }
+
+    /// The lower-case words of each statement.
+    pub(crate) fn words(&self) -> Vec<Vec<String>> {
+        let statements = self.tokens.split(|token| token.is(";")).filter(|it| !it.is_empty());
+        let words = |tokens: &[Token<'_>]| {
+            let words = tokens.iter().filter(|token| token.kind == TokenKind::Word);
+            words.map(|token| token.text.to_lowercase()).collect()
+        };
+        statements.map(words).collect()
+    }
+
+    /// The text without values and generated names, which differ between runs.
+    pub(crate) fn normalized(&self) -> String {
+        let mut words: Vec<&str> = Vec::new();
+        for token in &self.tokens {
+            let is_value = match token.kind {
+                TokenKind::Word => token.text.contains(|it: char| it.is_ascii_digit()),
+                TokenKind::Literal | TokenKind::Parameter(_) => true,
+                TokenKind::Symbol => false,
+            };
+            if is_value && words.ends_with(&["?", ","]) {
+                // A list has the same name at any length.
+                words.pop();
+            } else {
+                words.push(if is_value { "?" } else { token.text });
+            }
+        }
+        words.join(" ").to_lowercase()
+    }
+
+    /// One line, with `values` in place of the parameters. The short form leaves out long lists of
+    /// columns, and the tables that qualify columns.
+    pub(crate) fn display(&self, values: &[String], is_short: bool) -> String {
+        let mut text = String::new();
+        let mut rest = self.tokens.as_slice();
+        while let [token, following @ ..] = rest {
+            if token.follows_space && !text.is_empty() {
+                text.push(' ');
+            }
+            if is_short
+                && token.kind == TokenKind::Word
+                && token.value(values).is_none()
+                && following.first().is_some_and(|next| next.is("."))
+            {
+                rest = &following[1..];
+                continue;
+            }
+            let shown = match token.kind {
+                TokenKind::Parameter(index) => values.get(index).map_or(token.text, String::as_str),
+                _ => token.text,
+            };
+            text.extend(shown.chars().take(LINE_MAX));
+            rest = following;
+            if is_short
+                && token.is("select")
+                && let Some(length) = long_select_list(rest)
+            {
+                text += " …";
+                rest = &rest[length..];
+            }
+        }
+        let text = text.trim_end_matches([';', ' ']).replace(char::is_control, " ");
+        shorten(&text, LINE_MAX)
+    }
+}
+
+/// A text of at most `max` characters, without its middle.
+pub(crate) fn elide(text: &str, max: usize) -> String {
+    let length = text.chars().count();
+    if length <= max {
+        return text.to_owned();
+    }
+    let kept = max.saturating_sub(3);
+    let head: String = text.chars().take(kept - kept * 3 / 10).collect();
+    let tail: String = text.chars().skip(length - kept * 3 / 10).collect();
+    // A part of a word would read like another word.
+    let is_short = |part: &str| part.len() <= kept / 5;
+    let head = head.rsplit_once(' ').filter(|(_, part)| is_short(part)).map_or(&*head, |it| it.0);
+    let tail = tail.split_once(' ').filter(|(part, _)| is_short(part)).map_or(&*tail, |it| it.1);
+    // The text may already have an ellipsis there.
+    format!("{} … {}", head.trim_end_matches([' ', '…']), tail.trim_start_matches([' ', '…']))
+}
+
+fn after<'a, 'b>(tokens: &'a [Token<'b>], keyword: &str) -> &'a [Token<'b>] {
+    tokens.iter().position(|token| token.is(keyword)).map_or(&[], |at| &tokens[at + 1..])
+}
+
+fn until<'a, 'b>(tokens: &'a [Token<'b>], keywords: &[&str]) -> &'a [Token<'b>] {
+    let end = tokens.iter().position(|token| keywords.iter().any(|it| token.is(it)));
+    &tokens[..end.unwrap_or(tokens.len())]
+}
+
+fn assignments(tokens: &[Token<'_>]) -> Vec<Assignment> {
+    let list = match after(tokens, "set") {
+        [] => after(after(tokens, "duplicate"), "update"),
+        list => list,
+    };
+    let mut depth = 0;
+    let terms = until(list, &["where", "returning"]).split(|token| {
+        depth += i32::from(token.is("(")) - i32::from(token.is(")"));
+        depth == 0 && token.is(",")
+    });
+    let assignment = |term: &[Token<'_>]| {
+        let (name, value) = term.split_at(term.iter().position(|token| token.is("="))?);
+        let column = name.last()?.text;
+        // `excluded.n` and `VALUES(n)` are the client's value.
+        let is_clients = |at: usize| {
+            at >= 2 && ["excluded", "values", "new"].iter().any(|it| value[at - 2].is(it))
+        };
+        let is_relative = (0..value.len()).any(|at| value[at].is(column) && !is_clients(at));
+        Some(Assignment { column: column.to_lowercase(), is_relative })
+    };
+    terms.filter_map(assignment).take(TERMS_MAX).collect()
+}
+
+/// The number of tokens before `FROM`, if they are a long list of plain columns.
+fn long_select_list(tokens: &[Token<'_>]) -> Option<usize> {
+    let end =
+        tokens.iter().position(|token| ["from", "(", ")", ";"].iter().any(|it| token.is(it)))?;
+    let width: usize = tokens[..end].iter().map(|token| token.text.len()).sum();
+    (tokens[end].is("from") && width > SELECT_LIST_MAX).then_some(end)
+}
+
+/// The length of the first token, and its kind. Space and comments have none.
+fn scan(text: &str, dialect: Dialect, parameters: usize) -> (usize, Option<TokenKind>) {
+    let is_mysql = dialect == Dialect::Mysql;
+    let is_word = |it: char| it.is_alphanumeric() || it == '_';
+    let first = text.chars().next().unwrap_or_default();
+    let until = |start: usize, end: &str| {
+        text[start..].find(end).map_or(text.len(), |at| start + at + end.len())
+    };
+    let word =
+        |start: usize| text[start..].find(|it| !is_word(it)).map_or(text.len(), |at| start + at);
+    match first {
+        _ if first.is_whitespace() => (first.len_utf8(), None),
+        '-' if text.starts_with("--") => (until(2, "\n"), None),
+        '#' if is_mysql => (until(1, "\n"), None),
+        '/' if text.starts_with("/*") => (until(2, "*/"), None),
+        '\'' => (quoted(text, 0, is_mysql), Some(TokenKind::Literal)),
+        'E' | 'e' if text[1..].starts_with('\'') => {
+            (quoted(text, 1, true), Some(TokenKind::Literal))
+        }
+        '"' if is_mysql => (quoted(text, 0, true), Some(TokenKind::Literal)),
+        '"' | '`' => (quoted(text, 0, false), Some(TokenKind::Word)),
+        '?' if is_mysql => (1, Some(TokenKind::Parameter(parameters))),
+        '$' if !is_mysql => {
+            let end = word(1);
+            match text[1..end].parse::<usize>() {
+                Ok(number) => (end, Some(TokenKind::Parameter(number.wrapping_sub(1)))),
+                Err(_) if text[end..].starts_with('$') => {
+                    (until(end + 1, &text[..=end]), Some(TokenKind::Literal))
+                }
+                Err(_) => (1, Some(TokenKind::Symbol)),
+            }
+        }
+        _ if is_word(first) => (word(0), Some(TokenKind::Word)),
+        _ => (first.len_utf8(), Some(TokenKind::Symbol)),
+    }
+}
+
+/// The end of the quoted text that opens at `start`.
+fn quoted(text: &str, start: usize, has_escapes: bool) -> usize {
+    let bytes = text.as_bytes();
+    let mut at = start + 1;
+    while let Some(&byte) = bytes.get(at) {
+        let is_quote = byte == bytes[start];
+        if is_quote && bytes.get(at + 1) != Some(&byte) {
+            return at + 1;
+        }
+        at += 1 + usize::from(is_quote || has_escapes && byte == b'\\');
+    }
+    text.len()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn values_and_comments_do_not_change_the_name() {
+        for (dialect, one, other) in [
+            (
+                Dialect::Postgres,
+                "SELECT a FROM t WHERE b = 'it''s'",
+                "select a from \"t\" where b=$1",
+            ),
+            (Dialect::Postgres, "SELECT $x$ ; $x$, E'\\'' -- é", "/* trace 1 */ SELECT 7"),
+            (Dialect::Postgres, "DELETE FROM t WHERE a IN (1, 2)", "DELETE FROM t WHERE a IN (3)"),
+            (Dialect::Mysql, "UPDATE `t` SET a = 'x\\'y' # z", "UPDATE t SET a = \"é\""),
+            (Dialect::Mysql, "ROLLBACK TO SAVEPOINT `s14_x1`", "ROLLBACK TO SAVEPOINT s15_x2"),
+        ] {
+            let name = |text| Sql::parse(text, dialect).normalized();
+            assert_eq!(name(one), name(other));
+            assert_ne!(name(one), name("SELECT b FROM u"));
+        }
+    }
+
+    #[test]
+    fn statements_are_displayed_with_their_values() {
+        let values = ["1".to_owned(), "'x'".to_owned()];
+        for (dialect, text, expected) in [
+            (Dialect::Postgres, "SELECT $2,\n  '$1', $1, $3;", "SELECT 'x', '$1', 1, $3"),
+            (Dialect::Mysql, "SELECT ?, '?', ? FROM `t`", "SELECT 1, '?', 'x' FROM t"),
+            (
+                Dialect::Postgres,
+                r#"SELECT "product"."id", "product"."stock", "product"."price" FROM "product""#,
+                "SELECT … FROM product",
+            ),
+        ] {
+            assert_eq!(Sql::parse(text, dialect).display(&values, true), expected);
+        }
+    }
+
+    #[test]
+    fn clauses_tell_equalities_from_other_conditions() {
+        for (filter, equalities, has_other_filter) in [
+            ("(t.a = $1 AND \"B\" = 'x') ORDER BY c LIMIT 1", &["a", "b"][..], false),
+            ("a = 1 AND b <= 2", &["a"], true),
+            ("a = 1 AND on_call", &["a"], true),
+            ("lower(a) = 'x'", &[], true),
+        ] {
+            let text = format!("SELECT * FROM t WHERE {filter}");
+            let clauses = Sql::parse(&text, Dialect::Postgres).clauses(&["7".to_owned()]);
+            assert_eq!(clauses.equalities, equalities, "{filter}");
+            assert_eq!(clauses.has_other_filter, has_other_filter, "{filter}");
+        }
+    }
+
+    #[test]
+    fn an_assignment_is_relative_if_it_uses_the_stored_value() {
+        for (text, expected) in [
+            ("UPDATE t SET a = 1, b = greatest(t.b - 1, 0) WHERE a = a", [false, true]),
+            (
+                "INSERT INTO t VALUES (1) ON DUPLICATE KEY UPDATE a = VALUES(a), b = b",
+                [false, true],
+            ),
+            (
+                "INSERT INTO t VALUES (1) ON CONFLICT DO UPDATE SET a = t.a, b = excluded.b",
+                [true, false],
+            ),
+        ] {
+            let assignments = Sql::parse(text, Dialect::Mysql).clauses(&[]).assignments;
+            assert_eq!(assignments.iter().map(|it| it.is_relative).collect::<Vec<_>>(), expected);
+        }
+    }
+
+    #[test]
+    fn statements_are_split_and_extended_outside_of_literals_and_comments() {
+        let sql = Sql::parse("BEGIN;; SELECT ';' /* ; */; END", Dialect::Postgres);
+        assert_eq!(sql.statements().unwrap(), ["BEGIN;", " SELECT ';' /* ; */;", " END"]);
+        let sql = Sql::parse("SELECT 1 FROM \"t\"; -- end", Dialect::Postgres);
+        assert_eq!(sql.with_clause("FOR UPDATE"), "SELECT 1 FROM \"t\" FOR UPDATE; -- end");
+    }
+
+    #[test]
+    fn unterminated_tokens_end_with_the_text() {
+        for text in ["'é", "\"", "`a", "/*", "$a$ b", "$", "$0", "e'\\é", "'\\", "--"] {
+            for dialect in [Dialect::Postgres, Dialect::Mysql] {
+                assert!(Sql::parse(text, dialect).tokens.len() <= 4, "{text}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_script_with_an_executable_comment_is_not_split() {
+        let sql = Sql::parse("SELECT 1; /*!40101 SET NAMES utf8 */; SELECT 2", Dialect::Mysql);
+        assert_eq!(sql.statements(), None);
+    }
+}

@@ -1,0 +1,48 @@
+//! What every part of one check shares.
+
+use std::cell::RefCell;
+
+use crate::{
+    app::{project::settings::Project, testbed::database::external::ExternalServer},
+    engine::inconclusive::{Measured, inconclusive},
+};
+
+pub(crate) struct Context<'a> {
+    pub project: &'a Project,
+    /// The server of `--db-server`.
+    pub external: Option<ExternalServer>,
+    progress: &'a dyn Fn(String),
+    notice: &'a dyn Fn(&str),
+    /// Why the seed is restored from a copy of the server, and not through the undo log.
+    copy_reason: RefCell<Option<String>>,
+}
+
+impl<'a> Context<'a> {
+    pub(crate) fn new(
+        project: &'a Project,
+        progress: &'a dyn Fn(String),
+        notice: &'a dyn Fn(&str),
+    ) -> Self {
+        Self { project, external: None, progress, notice, copy_reason: RefCell::default() }
+    }
+
+    /// Prints a line that stays, unlike the progress.
+    pub(crate) fn notify(&self, text: &str) {
+        (self.notice)(text);
+    }
+
+    pub(crate) fn progress(&self, step: impl Into<String>) {
+        (self.progress)(step.into());
+    }
+
+    pub(crate) fn copy_reason(&self) -> Option<String> {
+        self.copy_reason.borrow().clone()
+    }
+
+    /// Ends this attempt at the check. The next one restores from a copy.
+    pub(crate) fn require_copy<T>(&self, reason: impl Into<String>) -> Measured<T> {
+        let reason = reason.into();
+        self.copy_reason.replace(Some(reason.clone()));
+        inconclusive(reason)
+    }
+}

@@ -1,0 +1,105 @@
+//! A connection to either database that returns every value as text.
+
+use std::net::IpAddr;
+
+use futures_util::{StreamExt, TryStreamExt, future};
+use sqlx::{
+    AssertSqlSafe, ConnectOptions, Executor, MySqlConnection, PgConnection, Row as _,
+    mysql::{MySqlConnectOptions, MySqlRow, MySqlSslMode},
+    postgres::{PgConnectOptions, PgRow, PgSslMode},
+};
+use tokio::time::{self, Duration};
+
+use crate::{
+    app::{statement::dialect::Dialect, testbed::database::table::Row},
+    engine::{
+        flags::seconds,
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        resp::shorten,
+    },
+};
+
+/// Further rows of a result are dropped.
+pub(super) const ROWS_MAX: usize = 200_000;
+/// A longer result is an error.
+const BYTES_MAX: usize = 128 << 20;
+const LOGIN_TIMEOUT: Duration = Duration::from_secs(30);
+const QUERY_TIMEOUT: Duration = Duration::from_secs(120);
+
+pub(super) enum Connection {
+    Postgres(Box<PgConnection>),
+    Mysql(Box<MySqlConnection>),
+}
+
+impl Connection {
+    pub(super) async fn open(url: &str, dialect: Dialect) -> Measured<Self> {
+        let login = time::timeout(LOGIN_TIMEOUT, Self::log_in(url, dialect)).await;
+        login.unwrap_or_else(|_| {
+            inconclusive(format!("the database did not answer in {}", seconds(LOGIN_TIMEOUT)))
+        })
+    }
+
+    async fn log_in(url: &str, dialect: Dialect) -> Measured<Self> {
+        Ok(match dialect {
+            Dialect::Postgres => {
+                let options = url.parse::<PgConnectOptions>()?.ssl_mode(PgSslMode::Disable);
+                // Otherwise the user's PGHOSTADDR would replace the host.
+                let address: IpAddr = options.get_host().parse()?;
+                let options = options.hostaddr(address);
+                Self::Postgres(Box::new(options.disable_statement_logging().connect().await?))
+            }
+            Dialect::Mysql => {
+                let options = url.parse::<MySqlConnectOptions>()?.ssl_mode(MySqlSslMode::Disabled);
+                Self::Mysql(Box::new(options.disable_statement_logging().connect().await?))
+            }
+        })
+    }
+
+    /// Runs one or more statements.
+    pub(super) async fn query(&mut self, sql: &str) -> Measured<Vec<Row>> {
+        let sql = sqlx::raw_sql(AssertSqlSafe(sql.to_owned()));
+        let rows = match self {
+            Self::Postgres(connection) => {
+                connection.fetch(sql).map(|it| postgres_row(&it?)).boxed()
+            }
+            Self::Mysql(connection) => connection.fetch(sql).map(|it| mysql_row(&it?)).boxed(),
+        };
+        let mut size = 0;
+        let rows = rows.take(ROWS_MAX).try_take_while(|row| {
+            size += row.iter().flatten().map(String::len).sum::<usize>();
+            future::ok(size <= BYTES_MAX)
+        });
+        match time::timeout(QUERY_TIMEOUT, rows.try_collect()).await {
+            // The message may quote a value.
+            Ok(Err(sqlx::Error::Database(error))) => inconclusive(shorten(error.message(), 500)),
+            Ok(_) if size > BYTES_MAX => inconclusive(
+                "there are more than 128 MiB of rows to compare. Use a smaller seed or operation",
+            ),
+            Ok(rows) => Ok(rows?),
+            Err(_) => {
+                inconclusive(format!("the database did not answer in {}", seconds(QUERY_TIMEOUT)))
+            }
+        }
+    }
+
+    /// Like [`Self::query`], for `N` columns. NULL becomes the empty text.
+    pub(super) async fn texts<const N: usize>(&mut self, sql: &str) -> Measured<Vec<[String; N]>> {
+        let texts = |row: Row| {
+            let texts: Vec<String> =
+                row.into_iter().take(N).map(Option::unwrap_or_default).collect();
+            texts.try_into().map_err(|_| Inconclusive(format!("too few columns from: {sql}")))
+        };
+        self.query(sql).await?.into_iter().map(texts).collect()
+    }
+}
+
+fn postgres_row(row: &PgRow) -> Result<Row, sqlx::Error> {
+    (0..row.len()).map(|index| row.try_get_unchecked(index)).collect()
+}
+
+fn mysql_row(row: &MySqlRow) -> Result<Row, sqlx::Error> {
+    let text = |bytes: &[u8]| String::from_utf8_lossy(bytes).into_owned();
+    (0..row.len())
+        .map(|index| Ok(row.try_get_unchecked::<Option<&[u8]>, _>(index)?.map(text)))
+        .collect()
+}

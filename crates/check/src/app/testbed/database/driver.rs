@@ -1,0 +1,77 @@
+//! What differs between PostgreSQL and MySQL.
+
+use std::sync::Arc;
+
+use async_trait::async_trait;
+
+use super::{
+    connection::Connection,
+    table::{LogEntry, Row, Table},
+};
+use crate::engine::inconclusive::Measured;
+
+/// How many statements or log entries are sent at once.
+pub(super) const BATCH: usize = 500;
+
+/// The queries of a database's catalog.
+pub(super) struct Queries {
+    /// The table's name for display and for SQL, whether it is a view, the column, its type, and
+    /// whether it is a key and is generated.
+    pub columns: &'static str,
+    /// The rows of [`Catalog::add`](crate::app::statement::catalog::Catalog::add).
+    pub catalog: &'static str,
+    /// Each object of the schema, and its definition.
+    pub schema: &'static str,
+    /// The rows that are in no table, each with a name and its content.
+    pub large_objects: Option<&'static str>,
+    /// Returns a row if a stored routine does what the undo log would miss.
+    pub defeats_undo_log: &'static str,
+    /// Each sequence, and its position.
+    pub sequences: &'static str,
+    pub sessions: &'static str,
+    /// The column that identifies an entry of the undo log.
+    pub log_id: &'static str,
+}
+
+/// A row's *image* is a text that is the same in every session.
+#[async_trait(?Send)]
+pub(super) trait Database {
+    fn connection(&mut self) -> &mut Connection;
+
+    fn queries(&self) -> &'static Queries;
+
+    /// One of the queries, limited to the databases that belong to the check.
+    fn scoped(&self, query: &str) -> String;
+
+    /// The table in which triggers record each changed row, inside the application's transaction.
+    fn log(&self) -> String;
+
+    /// Creates the undo log, in which the index of a table is its number.
+    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()>;
+
+    /// Logs the changes that fire no trigger.
+    async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Measured<()>;
+
+    /// The requests that undo these changes. Inserted rows come first.
+    fn undo(&mut self, entries: &[LogEntry]) -> Vec<String>;
+
+    /// The query for the image of each row.
+    fn select_images(&self, table: &Table) -> String;
+
+    fn parse_image(&self, table: &Table, image: &str) -> Row;
+
+    /// The statement that moves a sequence forward, unless its column is too small for that.
+    fn advance_sequence(&self, tables: &[Arc<Table>], name: &str, position: i64) -> Option<String>;
+
+    /// The statements that create a unique index, and drop it.
+    fn unique_index(&self, table: &Table, columns: &[&str]) -> [String; 2];
+
+    /// Whether the server reports that a session waits for a lock.
+    async fn is_waiting(&mut self, session: u32) -> Measured<bool>;
+}
+
+/// Statements as the requests of one transaction.
+pub(super) fn transaction(statements: &[String]) -> Vec<String> {
+    let batches = statements.chunks(BATCH).map(|batch| batch.join(";"));
+    ["BEGIN".to_owned()].into_iter().chain(batches).chain(["COMMIT".to_owned()]).collect()
+}

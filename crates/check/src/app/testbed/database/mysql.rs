@@ -1,0 +1,469 @@
+//! The undo log and the lock waits of MySQL and MariaDB. A row's image is a list of its values in
+//! hexadecimal.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    iter,
+    net::SocketAddr,
+    sync::Arc,
+};
+
+use async_trait::async_trait;
+
+use super::{
+    connection::Connection,
+    driver::{Database, Queries, transaction},
+    login::Login,
+    table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
+};
+use crate::{app::statement::dialect::Dialect, engine::inconclusive::Measured};
+
+pub(super) const SETTINGS: [&str; 7] = [
+    "--character-set-server=utf8mb4",
+    // As in MySQL, and in MariaDB before 11.6.2. With it, a lost update is an error instead.
+    "--loose-innodb-snapshot-isolation=OFF",
+    "--local-infile=1",
+    "--innodb-flush-log-at-trx-commit=0",
+    "--loose-innodb-doublewrite=0",
+    "--loose-innodb-use-native-aio=0",
+    "--max-allowed-packet=256M",
+];
+
+const SQL_MODE: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO'";
+const SESSION: &str = "SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO', foreign_key_checks = 0, \
+    time_zone = '+00:00', lock_wait_timeout = 5, innodb_lock_wait_timeout = 20 \
+    /*!80000 , information_schema_stats_expiry = 0 */; \
+    SET SESSION TRANSACTION ISOLATION LEVEL READ COMMITTED";
+
+/// In a query, stands for the condition that a database belongs to the check.
+macro_rules! in_scope {
+    () => {
+        " IN SCOPE "
+    };
+}
+const NOT_SYSTEM: &str =
+    " NOT IN ('mysql', 'sys', 'information_schema', 'performance_schema', 'locklab_undo') ";
+macro_rules! quoted_table {
+    () => {
+        "CONCAT('`', REPLACE(table_schema, '`', '``'), '`.`', REPLACE(table_name, '`', '``'), '`')"
+    };
+}
+
+const QUERIES: Queries = Queries {
+    columns: concat!(
+        "SELECT IF(table_schema = DATABASE(), table_name, CONCAT(table_schema, '.', table_name)), ",
+        quoted_table!(),
+        ", 0, column_name, LOWER(data_type), column_key = 'PRI',
+           extra LIKE '%VIRTUAL GENERATED%' OR extra LIKE '%STORED GENERATED%'
+         FROM information_schema.columns WHERE table_schema",
+        in_scope!(),
+        "AND (table_schema, table_name) IN (
+           SELECT table_schema, table_name FROM information_schema.tables
+           WHERE table_type IN ('BASE TABLE', 'SYSTEM VERSIONED'))
+         ORDER BY CAST(table_schema AS BINARY), CAST(table_name AS BINARY), ordinal_position"
+    ),
+    catalog: concat!(
+        "SELECT 'indirect', table_name, '' FROM information_schema.views WHERE table_schema",
+        in_scope!(),
+        "; SELECT property, routine_name, '' FROM information_schema.routines,
+           (SELECT 'indirect' AS property UNION SELECT 'routine') AS properties WHERE routine_schema",
+        in_scope!(),
+        "; SELECT 'committing', routine_name, '' FROM information_schema.routines
+         WHERE LOWER(routine_definition) REGEXP 'insert|update|delete|replace|call|execute'
+           AND routine_schema",
+        in_scope!(),
+        "; SELECT 'triggered', event_object_table, '' FROM information_schema.triggers
+         WHERE trigger_name NOT LIKE 'locklab_undo%';
+         SELECT 'neighbour', referenced_table_name, table_name
+         FROM information_schema.referential_constraints;
+         SELECT 'cascading', referenced_table_name, '' FROM information_schema.referential_constraints
+         WHERE delete_rule NOT IN ('RESTRICT', 'NO ACTION') OR update_rule NOT IN ('RESTRICT', 'NO ACTION')"
+    ),
+    schema: concat!(
+        "SELECT CONCAT('column ', table_schema, '.', table_name, '.', column_name),
+           CONCAT(column_type, IF(is_nullable = 'NO', ' NOT NULL', ''))
+         FROM information_schema.columns WHERE table_schema",
+        in_scope!(),
+        "; SELECT CONCAT('index ', table_schema, '.', table_name, '.', index_name, '.', seq_in_index),
+           CONCAT(IF(non_unique, '', 'UNIQUE '), IFNULL(column_name, ''))
+         FROM information_schema.statistics WHERE table_schema",
+        in_scope!(),
+        "; SELECT CONCAT('routine ', routine_schema, '.', routine_name), routine_definition
+         FROM information_schema.routines WHERE routine_schema",
+        in_scope!()
+    ),
+    large_objects: None,
+    defeats_undo_log: concat!(
+        "SELECT 1 FROM information_schema.routines
+         WHERE LOWER(routine_definition) LIKE '%truncate %' AND routine_schema",
+        in_scope!()
+    ),
+    sequences: concat!(
+        "SELECT ",
+        quoted_table!(),
+        ", IFNULL(auto_increment, 1) FROM information_schema.tables WHERE table_schema",
+        in_scope!()
+    ),
+    sessions: "SELECT id FROM information_schema.processlist",
+    log_id: "id",
+};
+
+/// The child table, the parent table, and a referenced column.
+const CASCADES: &str = "
+SELECT k.table_schema, k.table_name, k.referenced_table_schema, k.referenced_table_name,
+       k.referenced_column_name
+FROM information_schema.key_column_usage k
+JOIN information_schema.referential_constraints r
+  ON r.constraint_schema = k.constraint_schema AND r.constraint_name = k.constraint_name
+  AND r.table_name = k.table_name
+WHERE r.delete_rule NOT IN ('RESTRICT', 'NO ACTION') OR r.update_rule NOT IN ('RESTRICT', 'NO ACTION')";
+const NOT_TRANSACTIONAL: &str =
+    "SELECT table_schema, table_name FROM information_schema.tables WHERE engine <> 'InnoDB'";
+const TRIGGERS: &str = "SELECT event_object_schema, event_object_table, trigger_name \
+    FROM information_schema.triggers ORDER BY action_order";
+
+/// In the log, marks a change that a foreign key may have cascaded.
+const CASCADE_MARK: i32 = -1;
+
+const NUMBER_TYPES: [&str; 9] =
+    ["tinyint", "smallint", "mediumint", "int", "bigint", "decimal", "float", "double", "year"];
+const BINARY_TYPES: [&str; 9] =
+    ["binary", "blob", "bit", "vector", "geometry", "point", "linestring", "polygon", "collection"];
+
+/// One connection covers every database of the check.
+pub(super) struct Mysql {
+    connection: Connection,
+    /// The main database. The log is in another one, whose name is this with `_undo`.
+    name: String,
+    is_external: bool,
+    schema: Schema,
+}
+
+pub(super) async fn open(login: &Login, address: SocketAddr) -> Measured<Mysql> {
+    let url = login.url("mysql", address, &login.database);
+    let mut connection = Connection::open(&url, Dialect::Mysql).await?;
+    connection.query(SESSION).await?;
+    let name = login.database.clone();
+    Ok(Mysql { connection, name, is_external: login.is_external, schema: Schema::default() })
+}
+
+#[async_trait(?Send)]
+impl Database for Mysql {
+    fn connection(&mut self) -> &mut Connection {
+        &mut self.connection
+    }
+
+    fn queries(&self) -> &'static Queries {
+        &QUERIES
+    }
+
+    fn scoped(&self, query: &str) -> String {
+        let own = format!(" = '{}' ", self.name);
+        query.replace(in_scope!(), if self.is_external { &own } else { NOT_SYSTEM })
+    }
+
+    fn log(&self) -> String {
+        format!("{}_undo.changes", self.name)
+    }
+
+    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
+        self.schema = track(&mut self.connection, &self.name, tables).await?;
+        Ok(())
+    }
+
+    async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
+        self.schema.log_untriggered_changes(&mut self.connection, tables).await
+    }
+
+    fn undo(&mut self, entries: &[LogEntry]) -> Vec<String> {
+        let repeated =
+            |it: &LogEntry| iter::repeat_n(undo(it), it.change.count.unsigned_abs() as usize);
+        let statements: Vec<String> = entries.iter().flat_map(repeated).collect();
+        let (before, after) = self.schema.suspend(&entries.iter().map(|it| it.relation).collect());
+        [before, transaction(&statements), after].concat()
+    }
+
+    fn select_images(&self, table: &Table) -> String {
+        format!("SELECT {} FROM {} t", image(table, "t"), table.quoted)
+    }
+
+    fn parse_image(&self, table: &Table, image: &str) -> Row {
+        parse_image(table, image)
+    }
+
+    fn advance_sequence(&self, tables: &[Arc<Table>], name: &str, position: i64) -> Option<String> {
+        let table = tables.iter().find(|table| table.quoted == name)?;
+        let is_wide = |it: &Column| it.is_key && ["int", "bigint"].contains(&it.data_type.as_str());
+        let statement = format!("ALTER TABLE {name} AUTO_INCREMENT = {position}");
+        table.columns.iter().any(is_wide).then_some(statement)
+    }
+
+    fn unique_index(&self, table: &Table, columns: &[&str]) -> [String; 2] {
+        let name = &table.quoted;
+        let columns = columns.iter().map(|it| identifier(it)).collect::<Vec<_>>().join(", ");
+        [
+            format!("CREATE UNIQUE INDEX locklab_fix ON {name} ({columns})"),
+            format!("DROP INDEX locklab_fix ON {name}"),
+        ]
+    }
+
+    async fn is_waiting(&mut self, session: u32) -> Measured<bool> {
+        is_waiting(&mut self.connection, session).await
+    }
+}
+
+/// What the triggers of the undo log cannot handle alone.
+#[derive(Default)]
+struct Schema {
+    /// The name of the main database.
+    main: String,
+    /// A cascading foreign key changes these tables without firing their triggers.
+    children: BTreeSet<usize>,
+    /// A rollback does not undo changes to these tables, but it removes their log entries.
+    not_transactional: BTreeSet<usize>,
+    triggers: Vec<Trigger>,
+}
+
+/// One of the application's triggers, which must not fire while the seed is restored.
+struct Trigger {
+    table: usize,
+    database: String,
+    name: String,
+    sql_mode: String,
+    definition: String,
+}
+
+async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -> Measured<Schema> {
+    let find = |database: &str, table: &str| {
+        let quoted = format!("{}.{}", identifier(database), identifier(table));
+        tables.iter().position(|it| it.quoted == quoted)
+    };
+    let undo = format!("{main}_undo");
+    let mut schema = Schema { main: main.to_owned(), ..Schema::default() };
+    let mut referenced: BTreeMap<Option<usize>, BTreeSet<String>> = BTreeMap::new();
+    for [database, child, parent_database, parent, column] in connection.texts(CASCADES).await? {
+        schema.children.extend(find(&database, &child));
+        referenced.entry(find(&parent_database, &parent)).or_default().insert(identifier(&column));
+    }
+    for [database, table] in connection.texts(NOT_TRANSACTIONAL).await? {
+        schema.not_transactional.extend(find(&database, &table));
+    }
+    for [database, table, name] in connection.texts(TRIGGERS).await? {
+        let Some(table) = find(&database, &table) else { continue };
+        let database = identifier(&database);
+        let name = format!("{database}.{}", identifier(&name));
+        let shown = connection.texts(&format!("SHOW CREATE TRIGGER {name}")).await?;
+        if let Some([_, sql_mode, definition]) = shown.into_iter().next() {
+            schema.triggers.push(Trigger { table, database, name, sql_mode, definition });
+        }
+    }
+    // `AUTO_INCREMENT` would take locks that the application does not.
+    let create = format!(
+        "CREATE DATABASE {undo} CHARACTER SET ascii COLLATE ascii_bin; \
+         CREATE TABLE {undo}.changes (id char(36) PRIMARY KEY, relation int, delta int, image longtext); \
+         CREATE TABLE {undo}.seed (relation int, image longtext, KEY (relation))"
+    );
+    connection.query(&create).await?;
+    for (index, table) in tables.iter().enumerate() {
+        for sql in log_triggers(&undo, index, table, referenced.get(&Some(index))) {
+            connection.query(&sql).await?;
+        }
+    }
+    for &index in schema.children.union(&schema.not_transactional) {
+        let table = &tables[index];
+        let rows = format!("SELECT {index}, {} FROM {} t", image(table, "t"), table.quoted);
+        connection.query(&format!("INSERT INTO {undo}.seed {rows}")).await?;
+    }
+    connection.query(&format!("DELETE FROM {undo}.changes")).await?;
+    Ok(schema)
+}
+
+/// The triggers of one table. Cascading foreign keys refer to its `referenced` columns.
+fn log_triggers(
+    undo: &str,
+    index: usize,
+    table: &Table,
+    referenced: Option<&BTreeSet<String>>,
+) -> [String; 3] {
+    let log = |row, delta| {
+        format!(
+            "INSERT INTO {undo}.changes VALUES (UUID(), {index}, {delta}, {});",
+            image(table, row)
+        )
+    };
+    let mark = |condition: &str| match referenced {
+        Some(_) => format!(
+            "IF @@foreign_key_checks AND ({condition}) THEN \
+             INSERT INTO {undo}.changes VALUES (UUID(), {CASCADE_MARK}, 0, ''); END IF;"
+        ),
+        None => String::new(),
+    };
+    let changed = referenced.into_iter().flatten().map(|it| format!("NOT (OLD.{it} <=> NEW.{it})"));
+    let changed = changed.collect::<Vec<_>>().join(" OR ");
+    let database = table.quoted.split_once("`.`").map_or("", |(database, _)| database);
+    let bodies = [
+        ("insert", log("NEW", 1)),
+        ("update", log("OLD", -1) + &log("NEW", 1) + &mark(&changed)),
+        ("delete", log("OLD", -1) + &mark("TRUE")),
+    ];
+    bodies.map(|(event, body)| {
+        format!(
+            "CREATE TRIGGER {database}`.locklab_undo_{event}_{index} AFTER {event} ON {} \
+             FOR EACH ROW BEGIN {body} END",
+            table.quoted
+        )
+    })
+}
+
+impl Schema {
+    /// Compares the tables whose triggers may have missed a change with their copy of the seed,
+    /// and replaces their log entries.
+    async fn log_untriggered_changes(
+        &self,
+        connection: &mut Connection,
+        tables: &[Arc<Table>],
+    ) -> Measured<()> {
+        let undo = format!("{}_undo", self.main);
+        let marks = format!("FROM {undo}.changes WHERE relation = {CASCADE_MARK}");
+        let mut scanned = self.not_transactional.clone();
+        if !self.children.is_empty()
+            && !connection.query(&format!("SELECT 1 {marks} LIMIT 1")).await?.is_empty()
+        {
+            connection.query(&format!("DELETE {marks}")).await?;
+            scanned.extend(&self.children);
+        }
+        for index in scanned {
+            let table = &tables[index];
+            let sql = format!(
+                "DELETE FROM {undo}.changes WHERE relation = {index}; \
+                 INSERT INTO {undo}.changes SELECT UUID(), {index}, SUM(delta), MIN(image) FROM ( \
+                   SELECT -1 AS delta, image FROM {undo}.seed WHERE relation = {index} \
+                   UNION ALL SELECT 1, CONVERT({} USING ascii) COLLATE ascii_bin FROM {} t \
+                 ) AS images GROUP BY SHA2(image, 256) HAVING SUM(delta) <> 0",
+                image(table, "t"),
+                table.quoted
+            );
+            connection.query(&sql).await?;
+        }
+        Ok(())
+    }
+
+    /// The statements that drop the application's triggers on these tables, and those that create
+    /// them again. MySQL cannot disable a trigger.
+    fn suspend(&self, tables: &BTreeSet<usize>) -> (Vec<String>, Vec<String>) {
+        let mut drops = Vec::new();
+        let mut creates = Vec::new();
+        for trigger in self.triggers.iter().filter(|it| tables.contains(&it.table)) {
+            let Trigger { database, name, sql_mode, definition, .. } = trigger;
+            drops.push(format!("DROP TRIGGER {name}"));
+            creates.push(format!("USE {database}; SET sql_mode = '{sql_mode}'"));
+            creates.push(definition.clone());
+            creates.push(format!("USE {}; {SQL_MODE}", self.main));
+        }
+        (drops, creates)
+    }
+}
+
+async fn is_waiting(connection: &mut Connection, session: u32) -> Measured<bool> {
+    let state = format!("SELECT state FROM information_schema.processlist WHERE id = {session}");
+    let is_lock = |state: &str| {
+        state == "User lock" || state.starts_with("Waiting for") && state.ends_with(" lock")
+    };
+    if connection.texts(&state).await?.iter().any(|[state]| is_lock(state)) {
+        return Ok(true);
+    }
+    // `information_schema.innodb_trx` is a cache that fast polling never refreshes.
+    let status = connection.texts("SHOW ENGINE INNODB STATUS").await?;
+    Ok(status.iter().any(|[_, _, status]| has_lock_wait(status, session)))
+}
+
+/// Looks only at the header of each transaction, because its statement follows.
+fn has_lock_wait(status: &str, session: u32) -> bool {
+    let transactions = status.split_once("\nLIST OF TRANSACTIONS").map_or("", |(_, list)| list);
+    transactions.split("\n---TRANSACTION").any(|transaction| {
+        transaction.split_once(" thread id ").is_some_and(|(header, rest)| {
+            header.contains("\nLOCK WAIT") && rest.starts_with(&format!("{session},"))
+        })
+    })
+}
+
+/// The expression for the image of `row`. It does not depend on the session's settings.
+fn image(table: &Table, row: &str) -> String {
+    let field = |column: &Column| {
+        let value = format!("{row}.{}", identifier(&column.name));
+        let bytes = match column.data_type.as_str() {
+            _ if is_binary(column) => format!("CAST({value} AS BINARY)"),
+            // Its own text has only six digits.
+            "float" => format!("CONVERT({value} + 0E0 USING utf8mb4)"),
+            "timestamp" => format!(
+                "CONVERT(IFNULL(CONVERT_TZ({value}, @@time_zone, '+00:00'), {value}) USING utf8mb4)"
+            ),
+            _ => format!("CONVERT({value} USING utf8mb4)"),
+        };
+        format!("IFNULL(HEX({bytes}), 'N')")
+    };
+    format!("CONCAT_WS(',', {})", table.columns.iter().map(field).collect::<Vec<_>>().join(", "))
+}
+
+fn parse_image(table: &Table, image: &str) -> Row {
+    let value = |(column, digits): (&Column, &str)| match digits {
+        "N" => None,
+        _ if is_binary(column) => Some(format!("0x{digits}")),
+        _ => {
+            let byte = |pair| u8::from_str_radix(str::from_utf8(pair).ok()?, 16).ok();
+            let bytes: Vec<u8> = digits.as_bytes().chunks(2).filter_map(byte).collect();
+            Some(String::from_utf8_lossy(&bytes).into_owned())
+        }
+    };
+    table.columns.iter().zip(image.split(',')).map(value).collect()
+}
+
+/// The statement that undoes a change once.
+fn undo(LogEntry { change, image: row_image, .. }: &LogEntry) -> String {
+    let table = &change.table;
+    let name = &table.quoted;
+    if change.count < 0 {
+        let (columns, values) = insert_lists(table, &change.row, identifier, literal);
+        return format!("INSERT INTO {name} ({columns}) VALUES ({values})");
+    }
+    let equals =
+        |it: &Column, value: &_| format!("{} = {}", identifier(&it.name), literal(it, value));
+    let condition = key_condition(table, &change.row, equals)
+        .unwrap_or_else(|| format!("{} = '{row_image}'", image(table, name)));
+    format!("DELETE FROM {name} WHERE {condition} LIMIT 1")
+}
+
+fn is_binary(column: &Column) -> bool {
+    BINARY_TYPES.iter().any(|it| column.data_type.ends_with(it))
+}
+
+pub(super) fn identifier(name: &str) -> String {
+    format!("`{}`", name.replace('`', "``"))
+}
+
+fn literal(column: &Column, value: &Option<String>) -> String {
+    match value {
+        None => "NULL".to_owned(),
+        Some(digits) if is_binary(column) => format!("X'{}'", digits.trim_start_matches("0x")),
+        Some(number) if NUMBER_TYPES.contains(&column.data_type.as_str()) => number.clone(),
+        Some(text) => {
+            let digits: String = text.bytes().map(|byte| format!("{byte:02X}")).collect();
+            format!("_utf8mb4 X'{digits}'")
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_current_wait_of_the_session_counts() {
+        let status = "LATEST DETECTED DEADLOCK\nLOCK WAIT 2\nMariaDB thread id 5, OS\n\
+            LIST OF TRANSACTIONS FOR EACH SESSION:\n\
+            ---TRANSACTION 1\nLOCK WAIT 2\nMySQL thread id 71, OS\nSELECT ' thread id 6,'\n\
+            ---TRANSACTION 2\n2 lock struct(s)\nMySQL thread id 8, OS\nSELECT '\nLOCK WAIT'";
+        let waiting: Vec<u32> = (0..100).filter(|it| has_lock_wait(status, *it)).collect();
+        assert_eq!(waiting, [71]);
+    }
+}

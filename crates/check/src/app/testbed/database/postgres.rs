@@ -1,0 +1,370 @@
+//! The undo log and the lock waits of PostgreSQL. A row's image is the text of its record.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    iter, mem,
+    net::SocketAddr,
+    sync::Arc,
+};
+
+use async_trait::async_trait;
+
+use super::{
+    connection::Connection,
+    driver::{Database, Queries, transaction},
+    login::Login,
+    table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
+};
+use crate::{app::statement::dialect::Dialect, engine::inconclusive::Measured};
+
+/// A table of up to this size gets its rows back in their original order.
+const ORDERED_ROWS_MAX: usize = 1_000;
+const ORDERED_BYTES_MAX: usize = 512 << 10;
+/// Once a page is nearly full, PostgreSQL reuses the places of dead rows, in any order. A table is
+/// compacted before that.
+const HALF_PAGE: usize = 4 << 10;
+const ROW_HEADER: usize = 32;
+
+pub(super) const SETTINGS: [&str; 6] = [
+    "fsync=off",
+    "full_page_writes=off",
+    "autovacuum=off",
+    "jit=off",
+    "deadlock_timeout=10ms",
+    // Not the zone of this machine, so that results do not depend on it.
+    "timezone=UTC",
+];
+
+/// As a replica, the session fires no foreign keys, and none of the application's triggers.
+const SESSION: &str = "SET session_replication_role = replica; SET lock_timeout = '20s'; \
+    SET statement_timeout = 0; SET standard_conforming_strings = on; SET DateStyle = 'ISO, MDY'; \
+    SET IntervalStyle = postgres; SET TimeZone = 'UTC'; SET bytea_output = hex; \
+    SET extra_float_digits = 3; SET default_transaction_isolation = 'read committed'";
+
+/// A superuser bypasses row-level security, which would change what the application locks.
+const DEMOTE: &str = "
+ALTER ROLE locklab NOSUPERUSER NOBYPASSRLS NOINHERIT CREATEDB CREATEROLE;
+DO $$ DECLARE role name; BEGIN
+  FOR role IN SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' AND NOT rolsuper
+      AND NOT pg_has_role(oid, 'locklab', 'member') LOOP
+    EXECUTE format('GRANT %I TO locklab', role);
+  END LOOP;
+END $$";
+
+/// The schemas of the application.
+macro_rules! own_schemas {
+    () => {
+        "(SELECT oid FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$|locklab_undo$)')"
+    };
+}
+
+const QUERIES: Queries = Queries {
+    columns: concat!(
+        "SELECT CASE nspname WHEN 'public' THEN '' ELSE nspname || '.' END || relname,
+           format('%I.%I', nspname, relname), (relkind = 'm')::int, attname, '',
+           EXISTS (SELECT FROM pg_constraint
+                   WHERE conrelid = c.oid AND contype = 'p' AND attnum = ANY (conkey))::int,
+           (attgenerated <> '')::int
+         FROM pg_class c
+         JOIN pg_namespace n ON n.oid = relnamespace
+         JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND NOT attisdropped
+         WHERE relkind IN ('r', 'm') AND relispopulated AND relnamespace IN ",
+        own_schemas!(),
+        " ORDER BY 2, attnum"
+    ),
+    // An immutable function reads no table.
+    catalog: concat!(
+        "SELECT property, name, other FROM (
+           SELECT 'indirect', relname, '', relnamespace FROM pg_class
+           WHERE relkind IN ('v', 'm', 'p', 'f') OR relhassubclass OR relispartition OR relrowsecurity
+           UNION SELECT 'indirect', proname, '', pronamespace FROM pg_proc WHERE provolatile <> 'i'
+           UNION SELECT 'routine', proname, '', pronamespace FROM pg_proc WHERE provolatile = 'v'
+           UNION SELECT 'committing', proname, '', pronamespace FROM pg_proc
+           WHERE prokind = 'p' AND prosrc ~* '\\m(commit|rollback|call)\\M'
+           UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
+           WHERE relkind <> 'v' AND relhasrules OR EXISTS (SELECT FROM pg_trigger
+             WHERE tgrelid = c.oid AND NOT tgisinternal AND tgname !~ '^locklab_undo')
+           UNION SELECT CASE WHEN (confdeltype::text || confupdtype::text) ~ '[cnd]' AND is_first
+                             THEN 'cascading' ELSE 'neighbour' END,
+                        parent.relname, child.relname::text, parent.relnamespace
+           FROM pg_constraint JOIN pg_class parent ON parent.oid = confrelid
+           JOIN pg_class child ON child.oid = conrelid, unnest('{t,f}'::bool[]) AS is_first
+         ) AS names (property, name, other, namespace) WHERE namespace IN ",
+        own_schemas!()
+    ),
+    schema: concat!(
+        "SELECT object, definition FROM (
+           SELECT 'schema ' || nspname, '', oid FROM pg_namespace
+           UNION ALL SELECT 'column ' || c.oid::regclass || '.' || attname,
+             format_type(atttypid, atttypmod) || CASE WHEN attnotnull THEN ' NOT NULL' ELSE '' END,
+             relnamespace
+           FROM pg_class c JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND NOT attisdropped
+           WHERE relkind IN ('r', 'p', 'v', 'm')
+           UNION ALL SELECT 'index ' || oid::regclass, pg_get_indexdef(oid), relnamespace
+           FROM pg_class WHERE relkind = 'i'
+           UNION ALL SELECT 'sequence ' || oid::regclass, '', relnamespace
+           FROM pg_class WHERE relkind = 'S'
+           UNION ALL SELECT 'constraint ' || conrelid::regclass || '.' || conname,
+             pg_get_constraintdef(oid), connamespace FROM pg_constraint
+           UNION ALL SELECT 'routine ' || oid::regprocedure, md5(prosrc), pronamespace FROM pg_proc
+           UNION ALL SELECT 'value ' || t.oid::regtype || '.' || enumlabel, '', typnamespace
+           FROM pg_enum JOIN pg_type t ON t.oid = enumtypid
+         ) AS objects (object, definition, namespace) WHERE namespace IN ",
+        own_schemas!()
+    ),
+    large_objects: Some(
+        "SELECT oid, left(encode(lo_get(oid, 0, 200), 'escape'), 200) || ' ' || md5(lo_get(oid))
+         FROM pg_largeobject_metadata",
+    ),
+    defeats_undo_log: concat!(
+        "SELECT FROM pg_proc WHERE prosrc ~* 'refresh\\s+materialized|\\mlo_(put|from_bytea|creat)'
+         AND pronamespace IN ",
+        own_schemas!()
+    ),
+    sequences: "SELECT format('%I.%I', schemaname, sequencename), coalesce(last_value, start_value - 1)
+        FROM pg_sequences WHERE increment_by = 1 AND max_value >= 2147483647",
+    sessions: "SELECT pid FROM pg_stat_activity",
+    log_id: "ctid",
+};
+
+/// The log has no sequence, which would change the application's `lastval()`. The function has
+/// Locklab's own settings, so that a row has the same image in every session.
+const CREATE_LOG: &str = "
+CREATE SCHEMA locklab_undo;
+CREATE UNLOGGED TABLE locklab_undo.changes (relation int, delta int, image text);
+CREATE FUNCTION locklab_undo.record_change() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
+SET DateStyle FROM CURRENT SET IntervalStyle FROM CURRENT SET TimeZone FROM CURRENT
+SET bytea_output FROM CURRENT SET extra_float_digits FROM CURRENT AS $$
+BEGIN
+  IF TG_OP = 'TRUNCATE' THEN
+    EXECUTE format('INSERT INTO locklab_undo.changes SELECT %s, -1, ROW(t.*)::text FROM ONLY %s t',
+                   TG_ARGV[0], TG_RELID::regclass);
+  END IF;
+  IF TG_OP IN ('UPDATE', 'DELETE') THEN
+    INSERT INTO locklab_undo.changes VALUES (TG_ARGV[0]::int, -1, OLD::text);
+  END IF;
+  IF TG_OP IN ('UPDATE', 'INSERT') THEN
+    INSERT INTO locklab_undo.changes VALUES (TG_ARGV[0]::int, 1, NEW::text);
+  END IF;
+  RETURN NULL;
+END $$";
+
+pub(super) struct Postgres {
+    connection: Connection,
+    /// The images of each small table's rows, in the order in which a scan returns them.
+    ordered_seed: BTreeMap<usize, Vec<String>>,
+    /// About how many bytes each of those tables has, with its dead rows.
+    sizes: BTreeMap<usize, usize>,
+}
+
+/// Connects to each database of the server, the main one first. Each comes with the prefix of its
+/// tables' names.
+pub(super) async fn open(login: &Login, address: SocketAddr) -> Measured<Vec<(String, Postgres)>> {
+    let connect = async |database: &str| {
+        Connection::open(&login.url("postgres", address, database), Dialect::Postgres).await
+    };
+    let mut main = connect(&login.database).await?;
+    let others = "SELECT datname FROM pg_database \
+        WHERE NOT datistemplate AND datname NOT IN ('postgres', current_database()) ORDER BY 1";
+    let others = if login.is_external { Vec::new() } else { main.texts(others).await? };
+    let mut connections = vec![(String::new(), main)];
+    for [name] in others {
+        connections.push((format!("{name}."), connect(&name).await?));
+    }
+    let mut has_policies = false;
+    for (_, connection) in &mut connections {
+        connection.query(SESSION).await?;
+        let forced = connection.query("SELECT FROM pg_class WHERE relforcerowsecurity").await?;
+        has_policies |= !forced.is_empty();
+    }
+    if has_policies && !login.is_external {
+        connections[0].1.query("CREATE ROLE locklab_admin SUPERUSER").await?;
+        for (_, connection) in &mut connections {
+            connection.query("SET SESSION AUTHORIZATION locklab_admin").await?;
+        }
+        connections[0].1.query(DEMOTE).await?;
+    }
+    let database =
+        |connection| Postgres { connection, ordered_seed: BTreeMap::new(), sizes: BTreeMap::new() };
+    Ok(connections.into_iter().map(|(prefix, it)| (prefix, database(it))).collect())
+}
+
+#[async_trait(?Send)]
+impl Database for Postgres {
+    fn connection(&mut self) -> &mut Connection {
+        &mut self.connection
+    }
+
+    fn queries(&self) -> &'static Queries {
+        &QUERIES
+    }
+
+    fn scoped(&self, query: &str) -> String {
+        query.to_owned()
+    }
+
+    fn log(&self) -> String {
+        "locklab_undo.changes".to_owned()
+    }
+
+    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
+        self.connection.query(CREATE_LOG).await?;
+        for (index, table) in tables.iter().enumerate().filter(|(_, table)| !table.is_view) {
+            let quoted = &table.quoted;
+            let record = format!("EXECUTE FUNCTION locklab_undo.record_change({index})");
+            let sql = format!(
+                "CREATE TRIGGER locklab_undo AFTER INSERT OR UPDATE OR DELETE ON {quoted} \
+                 FOR EACH ROW {record}; \
+                 CREATE TRIGGER locklab_undo_truncate BEFORE TRUNCATE ON {quoted} {record}; \
+                 ALTER TABLE ONLY {quoted} ENABLE ALWAYS TRIGGER locklab_undo, \
+                 ENABLE ALWAYS TRIGGER locklab_undo_truncate; \
+                 {} WHERE (SELECT pg_table_size({}) <= {ORDERED_BYTES_MAX}) LIMIT {}",
+                self.select_images(table),
+                quote(quoted),
+                ORDERED_ROWS_MAX + 1
+            );
+            let images = self.connection.texts(&sql).await?;
+            if (2..=ORDERED_ROWS_MAX).contains(&images.len()) {
+                self.ordered_seed.insert(index, images.into_iter().map(|[it]| it).collect());
+            }
+        }
+        Ok(())
+    }
+
+    async fn complete_log(&mut self, _: &[Arc<Table>]) -> Measured<()> {
+        Ok(())
+    }
+
+    /// A restored row would move to the end of its table, so a small table is written again.
+    fn undo(&mut self, entries: &[LogEntry]) -> Vec<String> {
+        let mut statements = Vec::new();
+        let mut rewritten = BTreeSet::new();
+        let mut compactions = Vec::new();
+        for entry in entries {
+            match self.ordered_seed.get(&entry.relation).filter(|_| entry.change.count < 0) {
+                Some(images) if rewritten.insert(entry.relation) => {
+                    let table = &entry.change.table;
+                    statements.push(rewrite(table, images));
+                    let seed: usize = images.iter().map(|it| it.len() + ROW_HEADER).sum();
+                    let size = self.sizes.entry(entry.relation).or_insert(HALF_PAGE);
+                    *size += 2 * seed;
+                    if *size > HALF_PAGE {
+                        *size = seed;
+                        compactions.push(format!("VACUUM (FULL, SKIP_LOCKED) {}", table.quoted));
+                    }
+                }
+                Some(_) => {}
+                None => statements.extend(iter::repeat_n(
+                    undo(entry),
+                    entry.change.count.unsigned_abs() as usize,
+                )),
+            }
+        }
+        [transaction(&statements), compactions].concat()
+    }
+
+    fn select_images(&self, table: &Table) -> String {
+        format!("SELECT ROW(t.*)::text FROM ONLY {} t", table.quoted)
+    }
+
+    fn parse_image(&self, _: &Table, image: &str) -> Row {
+        parse_image(image)
+    }
+
+    fn advance_sequence(&self, _: &[Arc<Table>], name: &str, position: i64) -> Option<String> {
+        Some(format!("SELECT setval({}, {position})", quote(name)))
+    }
+
+    fn unique_index(&self, table: &Table, columns: &[&str]) -> [String; 2] {
+        let alter = format!("ALTER TABLE {}", table.quoted);
+        let columns = columns.iter().map(|it| identifier(it)).collect::<Vec<_>>().join(", ");
+        [
+            format!("{alter} ADD CONSTRAINT locklab_fix UNIQUE ({columns})"),
+            format!("{alter} DROP CONSTRAINT locklab_fix"),
+        ]
+    }
+
+    async fn is_waiting(&mut self, session: u32) -> Measured<bool> {
+        let blockers =
+            format!("pg_blocking_pids({session}) || pg_safe_snapshot_blocking_pids({session})");
+        Ok(!self.connection.query(&format!("SELECT unnest({blockers})")).await?.is_empty())
+    }
+}
+
+/// The values of a record, such as `(1,,"a ""b""")`.
+fn parse_image(image: &str) -> Row {
+    let fields = image.strip_prefix('(').and_then(|it| it.strip_suffix(')')).unwrap_or_default();
+    let mut row = Row::new();
+    let mut value: Option<String> = None;
+    let mut is_quoted = false;
+    let mut characters = fields.chars().peekable();
+    while let Some(character) = characters.next() {
+        if character == ',' && !is_quoted {
+            row.push(mem::take(&mut value));
+            continue;
+        }
+        let text = value.get_or_insert_default();
+        match character {
+            '\\' => text.extend(characters.next()),
+            '"' if is_quoted && characters.peek() == Some(&'"') => text.extend(characters.next()),
+            '"' => is_quoted = !is_quoted,
+            _ => text.push(character),
+        }
+    }
+    row.push(value);
+    row
+}
+
+/// The statement that undoes a change once.
+fn undo(LogEntry { change, image, .. }: &LogEntry) -> String {
+    let table = &change.table;
+    let name = &table.quoted;
+    if change.count < 0 {
+        let (columns, values) = insert_lists(table, &change.row, identifier, literal);
+        return format!("INSERT INTO {name} ({columns}) OVERRIDING SYSTEM VALUE VALUES ({values})");
+    }
+    let equals =
+        |it: &Column, value: &_| format!("{} = {}", identifier(&it.name), literal(it, value));
+    let condition = key_condition(table, &change.row, equals).unwrap_or_else(|| {
+        let image = quote(image);
+        format!("ctid = (SELECT ctid FROM ONLY {name} t WHERE ROW(t.*)::text = {image} LIMIT 1)")
+    });
+    format!("DELETE FROM ONLY {name} WHERE {condition}")
+}
+
+/// The statements that replace the rows of a table.
+fn rewrite(table: &Table, images: &[String]) -> String {
+    let name = &table.quoted;
+    let (columns, _) = insert_lists(table, &vec![None; table.columns.len()], identifier, literal);
+    let rows = images.iter().map(|it| quote(it)).collect::<Vec<_>>().join(",");
+    format!(
+        "DELETE FROM ONLY {name}; INSERT INTO {name} ({columns}) OVERRIDING SYSTEM VALUE \
+         SELECT {columns} FROM unnest(ARRAY[{rows}]::{name}[])"
+    )
+}
+
+pub(super) fn identifier(name: &str) -> String {
+    format!("\"{}\"", name.replace('"', "\"\""))
+}
+
+fn literal(_: &Column, value: &Option<String>) -> String {
+    value.as_deref().map_or_else(|| "NULL".to_owned(), quote)
+}
+
+fn quote(text: &str) -> String {
+    format!("'{}'", text.replace('\'', "''"))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_record_tells_null_from_empty_text() {
+        let expected = [Some("1"), None, Some(""), Some(r#"a,"b"\"#), None];
+        assert_eq!(
+            parse_image(r#"(1,,"","a,""b""\\",)"#),
+            expected.map(|it| it.map(str::to_owned))
+        );
+    }
+}

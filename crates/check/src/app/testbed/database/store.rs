@@ -1,0 +1,314 @@
+//! One database of the server, and how its rows differ from the seed.
+//!
+//! With the undo log, comparing and restoring cost what a run has changed, whatever the size of the
+//! seed. Without it, every table is read after each run.
+
+use std::{collections::BTreeMap, net::SocketAddr, sync::Arc};
+
+use super::{
+    connection::ROWS_MAX,
+    driver::{BATCH, Database},
+    login::Login,
+    mysql, postgres,
+    sequences::{self, Positions},
+    table::{self, Change, Column, LogEntry, Row, Table},
+};
+use crate::{
+    app::statement::{catalog::Catalog, dialect::Dialect},
+    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+};
+
+/// A background job may write while the seed is restored.
+const RESTORES_MAX: usize = 3;
+/// The bytes of all rows that are kept without the undo log.
+const CONTENTS_MAX: usize = 128 << 20;
+
+/// How often each row occurs.
+type Contents = BTreeMap<(Arc<Table>, Row), i64>;
+
+pub(crate) struct Store {
+    pub tables: Vec<Arc<Table>>,
+    /// Begins the names of the tables of any database but the main one.
+    prefix: String,
+    database: Box<dyn Database>,
+    schema: Vec<[String; 2]>,
+    /// The seed, if there is no undo log.
+    contents: Option<Contents>,
+    sequences: Positions,
+}
+
+/// Where the sequences of a database should continue.
+#[derive(Default)]
+pub(crate) struct SequenceTargets(Positions);
+
+impl Store {
+    /// Connects to each database of a server, the main one first.
+    pub(crate) async fn open_all(
+        login: &Login,
+        address: SocketAddr,
+        dialect: Dialect,
+    ) -> Measured<Vec<Self>> {
+        let store = |prefix, database| Self {
+            tables: Vec::new(),
+            prefix,
+            database,
+            schema: Vec::new(),
+            contents: None,
+            sequences: Positions::new(),
+        };
+        Ok(match dialect {
+            Dialect::Postgres => {
+                let databases = postgres::open(login, address).await?.into_iter();
+                databases.map(|(prefix, it)| store(prefix, Box::new(it))).collect()
+            }
+            Dialect::Mysql => {
+                vec![store(String::new(), Box::new(mysql::open(login, address).await?))]
+            }
+        })
+    }
+
+    /// Reads the schema, and adds it to `catalog`.
+    pub(crate) async fn describe(&mut self, catalog: &mut Catalog) -> Measured<()> {
+        self.tables = self.list_tables().await?;
+        catalog.tables.extend(self.tables.iter().map(|it| table::word(&it.name)));
+        let sql = self.database.scoped(self.database.queries().catalog);
+        for [property, name, other] in self.database.connection().texts(&sql).await? {
+            catalog.add(&property, &name, &other);
+        }
+        Ok(())
+    }
+
+    /// Whether a stored routine does what the undo log would miss.
+    pub(crate) async fn defeats_undo_log(&mut self) -> Measured<bool> {
+        let sql = &self.database.scoped(self.database.queries().defeats_undo_log);
+        Ok(!self.database.connection().query(sql).await?.is_empty())
+    }
+
+    /// Makes the present rows the seed, after [`Self::describe`].
+    pub(crate) async fn track(&mut self, has_undo_log: bool) -> Measured<()> {
+        self.sequences = self.read_sequences().await?;
+        if has_undo_log {
+            self.schema = self.read_schema().await?;
+            return self.database.start_log(&self.tables).await;
+        }
+        self.contents = Some(self.read_contents().await?);
+        Ok(())
+    }
+
+    async fn list_tables(&mut self) -> Measured<Vec<Arc<Table>>> {
+        let sql = &self.database.scoped(self.database.queries().columns);
+        let mut tables: Vec<Table> = Vec::new();
+        for [table, quoted, is_view, name, data_type, is_key, is_generated] in
+            self.database.connection().texts(sql).await?
+        {
+            let column = Column {
+                name,
+                data_type,
+                is_key: is_key == "1",
+                is_generated: is_generated == "1",
+            };
+            match tables.last_mut().filter(|last| last.quoted == quoted) {
+                Some(last) => last.columns.push(column),
+                None => tables.push(Table {
+                    name: format!("{}{table}", self.prefix),
+                    columns: vec![column],
+                    quoted,
+                    is_view: is_view == "1",
+                }),
+            }
+        }
+        Ok(tables.into_iter().map(Arc::new).collect())
+    }
+
+    async fn read_schema(&mut self) -> Measured<Vec<[String; 2]>> {
+        let sql = &self.database.scoped(self.database.queries().schema);
+        let mut schema = self.database.connection().texts(sql).await?;
+        schema.sort();
+        Ok(schema)
+    }
+
+    pub(crate) async fn has_changed_schema(&mut self) -> Measured<bool> {
+        Ok(self.read_schema().await? != self.schema)
+    }
+
+    /// The rows of every table. The schema and the large objects count as two more.
+    async fn read_contents(&mut self) -> Measured<Contents> {
+        let mut contents = Contents::new();
+        let mut size = 0;
+        for table in self.list_tables().await? {
+            let sql = self.database.select_images(&table);
+            let images = self.database.connection().texts(&sql).await?;
+            size +=
+                images.iter().map(|[image]| image.len() + 64 * table.columns.len()).sum::<usize>();
+            if images.len() == ROWS_MAX || size > CONTENTS_MAX {
+                return inconclusive(format!(
+                    "this operation needs every row to be compared after each run, and {} makes \
+                     that too many. Use a smaller seed",
+                    table.name
+                ));
+            }
+            for [image] in images {
+                *contents.entry((Arc::clone(&table), self.parse(&table, &image))).or_default() += 1;
+            }
+        }
+        let queries = self.database.queries();
+        for (name, columns, sql) in [
+            ("schema", ["object", "definition"], Some(queries.schema)),
+            ("large objects", ["oid", "content"], queries.large_objects),
+        ] {
+            let Some(sql) = sql.map(|it| self.database.scoped(it)) else { continue };
+            let table = Arc::new(Table::with_key(&format!("{}{name}", self.prefix), &columns));
+            let rows = self.database.connection().query(&sql).await?;
+            contents.extend(rows.into_iter().map(|row| ((Arc::clone(&table), row), 1)));
+        }
+        Ok(contents)
+    }
+
+    fn parse(&self, table: &Table, image: &str) -> Row {
+        let mut row = self.database.parse_image(table, image);
+        row.resize(table.columns.len(), None);
+        row
+    }
+
+    /// How the committed rows differ from the seed.
+    pub(crate) async fn changes(&mut self) -> Measured<Vec<Change>> {
+        if self.contents.is_none() {
+            return Ok(self.compact_log().await?.into_iter().map(|entry| entry.change).collect());
+        }
+        let mut counts = self.read_contents().await?;
+        for (row, count) in self.contents.iter().flatten() {
+            match counts.get_mut(row) {
+                Some(now) => *now -= count,
+                None => drop(counts.insert(row.clone(), -count)),
+            }
+        }
+        let changed = counts.into_iter().filter(|(_, count)| *count != 0);
+        Ok(changed.map(|((table, row), count)| Change { table, row, count }).collect())
+    }
+
+    /// Deletes the log entries that cancel out, and returns the others.
+    async fn compact_log(&mut self) -> Measured<Vec<LogEntry>> {
+        self.database.complete_log(&self.tables).await?;
+        let id = self.database.queries().log_id;
+        let log = self.database.log();
+        let sql = format!("SELECT {id}, relation, delta, image FROM {log} WHERE relation >= 0");
+        let rows = self.database.connection().texts(&sql).await?;
+        if rows.len() == ROWS_MAX {
+            return inconclusive(format!(
+                "one run changed more than {} rows. Check a smaller operation",
+                ROWS_MAX / 4
+            ));
+        }
+        let mut groups: BTreeMap<(usize, String), (i64, Vec<String>)> = BTreeMap::new();
+        for [id, relation, delta, image] in rows {
+            let (count, ids) = groups.entry((relation.parse()?, image)).or_default();
+            *count += delta.parse::<i64>()?;
+            ids.push(format!("'{id}'"));
+        }
+        let mut cancelled = Vec::new();
+        let mut entries = Vec::new();
+        for ((relation, image), (count, ids)) in groups {
+            if count == 0 {
+                cancelled.extend(ids);
+                continue;
+            }
+            let table = Arc::clone(&self.tables[relation]);
+            let change = Change { row: self.parse(&table, &image), table, count };
+            entries.push(LogEntry { relation, change, image });
+        }
+        for ids in cancelled.chunks(BATCH) {
+            let sql = format!("DELETE FROM {log} WHERE {id} IN ({})", ids.join(","));
+            self.database.connection().query(&sql).await?;
+        }
+        Ok(entries)
+    }
+
+    /// Restores the seed. The undo log records that too, so it proves that nothing is left, except
+    /// in ignored tables. Sequences are not reset, because clients cache their values.
+    pub(crate) async fn restore(&mut self, is_ignored: &dyn Fn(&str) -> bool) -> Measured<()> {
+        for attempt in 0.. {
+            let mut entries = self.compact_log().await?;
+            match entries.iter().map(|it| &it.change.table.name).find(|name| !is_ignored(name)) {
+                None if attempt > 0 || entries.is_empty() => break,
+                Some(table) if attempt == RESTORES_MAX => {
+                    return inconclusive(format!(
+                        "the table {table} changes again whenever Locklab restores it. Stop the \
+                         job that writes it, or pass --ignore {table}"
+                    ));
+                }
+                _ => {}
+            }
+            // Deleting first frees the unique keys.
+            entries.sort_by_key(|entry| entry.change.count < 0);
+            for sql in self.database.undo(&entries) {
+                self.database.connection().query(&sql).await.map_err(|Inconclusive(reason)| {
+                    Inconclusive(format!(
+                        "the seed cannot be restored: {reason}. Check that the application ends \
+                         its transactions"
+                    ))
+                })?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn read_sequences(&mut self) -> Measured<Positions> {
+        let sql = &self.database.scoped(self.database.queries().sequences);
+        let rows = self.database.connection().texts(sql).await?.into_iter();
+        Ok(rows.filter_map(|[name, position]| Some((name, position.parse().ok()?))).collect())
+    }
+
+    /// Positions for the sequences that runs have used, which keep their values apart.
+    pub(crate) async fn sequence_targets(&mut self) -> Measured<SequenceTargets> {
+        let now = self.read_sequences().await?;
+        Ok(SequenceTargets(sequences::spread(&self.sequences, &now)))
+    }
+
+    pub(crate) async fn advance_sequences(&mut self, targets: &SequenceTargets) -> Measured<()> {
+        if targets.0.is_empty() {
+            return Ok(());
+        }
+        let now = self.read_sequences().await?;
+        for (name, target) in targets.0.iter().filter(|(name, it)| now.get(*name) < Some(it)) {
+            if let Some(sql) = self.database.advance_sequence(&self.tables, name, *target) {
+                // If an open transaction prevents it, ids are only compared less sharply.
+                self.database.connection().query(&sql).await.ok();
+            }
+        }
+        Ok(())
+    }
+
+    /// The statements that create a unique index and drop it, if this database has the columns.
+    pub(crate) fn unique_index(&self, table: &str, columns: &[String]) -> Option<[String; 2]> {
+        let table = self.tables.iter().find(|it| table::word(&it.name) == table)?;
+        let named =
+            |name: &String| table.columns.iter().find(|it| it.name.eq_ignore_ascii_case(name));
+        let columns: Option<Vec<&str>> = columns.iter().map(|it| Some(&*named(it)?.name)).collect();
+        Some(self.database.unique_index(table, &columns?))
+    }
+
+    pub(crate) async fn execute(&mut self, sql: &str) -> Measured<()> {
+        self.database.connection().query(sql).await.map(drop)
+    }
+
+    /// The rows that a query of the user's returns. It cannot write.
+    pub(crate) async fn read(&mut self, sql: &str) -> Measured<Vec<Row>> {
+        let connection = self.database.connection();
+        connection.query("START TRANSACTION READ ONLY").await?;
+        let rows = connection.query(sql).await?;
+        connection.query("ROLLBACK").await?;
+        Ok(rows)
+    }
+
+    /// Whether the server reports that a session waits for a lock.
+    pub(crate) async fn is_waiting(&mut self, session: u32) -> Measured<bool> {
+        self.database.is_waiting(session).await
+    }
+
+    /// Whether one of these sessions still exists, and so may hold locks.
+    pub(crate) async fn has_any(&mut self, sessions: &[u32]) -> Measured<bool> {
+        let sql = &self.database.scoped(self.database.queries().sessions);
+        let ids = self.database.connection().texts(sql).await?;
+        Ok(ids.iter().any(|[id]| id.parse().is_ok_and(|id| sessions.contains(&id))))
+    }
+}

@@ -1,0 +1,435 @@
+//! One testbed: a database and a Redis, one application for each operation, and the workers.
+
+use std::{collections::BTreeSet, mem, net::SocketAddr, rc::Rc, sync::Arc};
+
+use futures_util::future::try_join;
+use tokio::{
+    task::JoinSet,
+    time::{self, Duration, Instant},
+};
+
+use crate::{
+    app::{
+        proxy::{
+            self, Protocol,
+            gate::{Gate, OPERATION_SLOTS, SLOTS, SessionId},
+        },
+        statement::catalog::Catalog,
+        testbed::{
+            commands::{Commands, Identity, reserve_port},
+            context::Context,
+            database::{
+                login::Login,
+                server::Server,
+                store::{SequenceTargets, Store},
+                table::Change,
+            },
+            environment::{Addresses, Environment},
+            prerequisites,
+            redis_seed::{RedisDump, RedisSeed},
+            seed::{Seed, SeedCache},
+            workers,
+        },
+    },
+    engine::{
+        inconclusive::{Inconclusive, Measured, inconclusive},
+        process_group::Process,
+    },
+};
+use locklab_embedded::{Embedded, EmbeddedError};
+use locklab_shop::backends::version::ServerVersion;
+
+/// How long the servers may take to notice that a client is gone.
+const DISCONNECT_TIMEOUT: Duration = Duration::from_secs(20);
+
+/// Dropping it kills the processes and the servers.
+pub(crate) struct Testbed<'a> {
+    pub context: &'a Context<'a>,
+    pub commands: Commands<'a>,
+    /// The main database comes first.
+    pub stores: Vec<Store>,
+    /// `None` if Redis is not installed.
+    pub redis: Option<RedisSeed>,
+    /// The addresses of each slot, and its application or worker.
+    pub addresses: Vec<Addresses>,
+    pub processes: [Option<Process>; SLOTS],
+    /// The relay in front of each application.
+    pub relays: Vec<SocketAddr>,
+    pub seed: Option<Rc<Seed>>,
+    pub versions: Vec<ServerVersion>,
+    /// The tables that the idle workers write.
+    pub heartbeats: BTreeSet<String>,
+    pub has_undo_log: bool,
+    /// Whether a run has used it since it was restored.
+    is_used: bool,
+    setup_addresses: Option<Addresses>,
+    sequence_targets: Vec<SequenceTargets>,
+    proxies: JoinSet<()>,
+    server: Option<Server>,
+    redis_server: Option<Embedded>,
+}
+
+impl<'a> Testbed<'a> {
+    /// Starts the servers from `seed`, or else runs the setup. Then it starts the user's processes.
+    pub(crate) async fn start(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Measured<Self> {
+        let project = context.project;
+        let cache = if seed.is_some() { None } else { SeedCache::of(project)? };
+        let seed = seed.or_else(|| cache.as_ref()?.find().map(Rc::new));
+        let mut testbed = Self::start_servers(context, seed).await?;
+        if testbed.seed.is_none() {
+            context.progress("Running the setup");
+            testbed.run_setup().await?;
+            if cache.is_some() || project.jobs > 1 || !testbed.has_undo_log {
+                testbed.save_seed(cache.as_ref()).await?;
+            }
+        }
+        context.progress("Starting the application");
+        testbed.open().await?;
+        let heartbeats = workers::heartbeat_tables(&testbed.gate().borrow().worker_idle);
+        testbed.heartbeats = heartbeats;
+        Ok(testbed)
+    }
+
+    async fn start_servers(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Measured<Self> {
+        let project = context.project;
+        let mut environment = Environment::new(project.db);
+        let start_database = async {
+            let server = match &seed {
+                _ if context.external.is_some() => return Ok(None),
+                Some(seed) => Server::start_from(project.db, &seed.database())
+                    .await
+                    .map_err(|it| seed.explain(it)),
+                None => Server::start(project.db, &environment.other_databases()).await,
+            };
+            server.map(Some).map_err(|it| prerequisites::missing(project).map_or(it, Inconclusive))
+        };
+        let start_redis = async {
+            match locklab_embedded::redis::start().await {
+                Err(EmbeddedError::NotInstalled(_)) => Ok(None),
+                started => Ok(Some(started?)),
+            }
+        };
+        let (server, redis_server) =
+            try_join(Box::pin(start_database), Box::pin(start_redis)).await?;
+        let version = |backend, version: Option<&str>| ServerVersion {
+            backend,
+            version: version.unwrap_or("unknown").to_owned(),
+        };
+        let external = context.external.as_ref().map(|it| it.version.as_str());
+        let database = external.or_else(|| server.as_ref()?.process.version());
+        let mut versions = vec![version(project.db.into(), database)];
+        let mut redis = None;
+        if let Some(server) = &redis_server {
+            server.password().clone_into(&mut environment.redis_password);
+            versions.push(version("redis", server.version()));
+            let redis = redis.insert(RedisSeed::connect(server).await?);
+            if let Some(seed) = &seed {
+                redis.load(&seed.redis()?).await?;
+            }
+        }
+        let mut testbed = Self {
+            context,
+            commands: Commands { project, environment, gate: Gate::default() },
+            stores: Vec::new(),
+            redis,
+            addresses: Vec::new(),
+            processes: Default::default(),
+            relays: Vec::new(),
+            seed,
+            versions,
+            heartbeats: BTreeSet::new(),
+            has_undo_log: context.copy_reason().is_none(),
+            is_used: false,
+            setup_addresses: None,
+            sequence_targets: Vec::new(),
+            proxies: JoinSet::new(),
+            server: None,
+            redis_server,
+        };
+        match server {
+            Some(server) => testbed.use_server(server),
+            None => testbed.use_new_database().await?,
+        }
+        let at = testbed.listen(None).await?;
+        testbed.setup_addresses = Some(at);
+        for slot in 0..SLOTS {
+            let at = testbed.listen(Some(slot)).await?;
+            testbed.addresses.push(at);
+        }
+        for slot in 0..OPERATION_SLOTS {
+            let relay = Protocol::Http(testbed.addresses[slot].app);
+            let gate = &testbed.commands.gate;
+            testbed.relays.push(proxy::start(&mut testbed.proxies, relay, gate, Some(slot)).await?);
+        }
+        Ok(testbed)
+    }
+
+    fn use_server(&mut self, server: Server) {
+        self.gate().send_modify(|it| it.database = Some(server.process.address()));
+        self.commands.environment.login = Login::embedded(server.process.password());
+        self.server = Some(server);
+    }
+
+    /// Replaces its database on the user's server with an empty one.
+    async fn use_new_database(&mut self) -> Measured<()> {
+        let Some(server) = &self.context.external else { return Ok(()) };
+        self.stores.clear();
+        let login = server.create_database().await?;
+        let old = mem::replace(&mut self.commands.environment.login, login);
+        self.gate().send_modify(|it| it.database = Some(server.address));
+        if old.is_external { server.drop_database(&old.database).await } else { Ok(()) }
+    }
+
+    async fn run_setup(&self) -> Measured<()> {
+        match self.setup_addresses {
+            Some(at) => self.commands.run_setup(at).await,
+            None => Ok(()),
+        }
+    }
+
+    /// Starts the proxies of a slot, or of the setup.
+    async fn listen(&mut self, slot: Option<usize>) -> Measured<Addresses> {
+        let Commands { project, gate, .. } = &self.commands;
+        let mut start =
+            async |protocol| proxy::start(&mut self.proxies, protocol, gate, slot).await;
+        Ok(Addresses {
+            database: start(Protocol::Sql(project.db)).await?,
+            redis: start(Protocol::Redis(self.redis_server.as_ref().map(Embedded::address)))
+                .await?,
+            stub: start(Protocol::Stub(Arc::clone(&project.stub_replies))).await?,
+            smtp: start(Protocol::Smtp).await?,
+            app: reserve_port()?,
+        })
+    }
+
+    async fn save_seed(&mut self, cache: Option<&SeedCache>) -> Measured<()> {
+        let Some(server) = self.server.take() else { return Ok(()) };
+        let dump = match &mut self.redis {
+            Some(redis) => redis.dump().await?,
+            None => RedisDump::default(),
+        };
+        self.seed = Some(Rc::new(Seed::save(server, &dump, cache).await?));
+        self.restart_server().await
+    }
+
+    async fn restart_server(&mut self) -> Measured<()> {
+        // The user's server cannot be copied, so the setup runs again.
+        let Some(seed) = self.seed.clone() else {
+            self.use_new_database().await?;
+            if let Some(redis) = &mut self.redis {
+                redis.load(&RedisDump::default()).await?;
+            }
+            return self.run_setup().await;
+        };
+        self.stores.clear();
+        self.server = None;
+        self.use_server(Server::start_from(self.commands.project.db, &seed.database()).await?);
+        Ok(())
+    }
+
+    /// Starts the user's processes, and makes what the servers then contain the seed.
+    async fn open(&mut self) -> Measured<()> {
+        let Some(address) = self.gate().borrow().database else { return Ok(()) };
+        let login = &self.commands.environment.login;
+        self.stores = Store::open_all(login, address, self.commands.project.db).await?;
+        if self.commands.project.worker.is_some() {
+            self.describe().await?;
+        }
+        self.start_processes().await?;
+        // An application may migrate when it starts.
+        self.describe().await?;
+        if self.has_undo_log && self.stores.iter().all(|store| store.tables.is_empty()) {
+            return self.context.require_copy("the setup created no table");
+        }
+        for store in &mut self.stores {
+            if self.has_undo_log && store.defeats_undo_log().await? {
+                return self
+                    .context
+                    .require_copy("a stored routine writes what triggers cannot log");
+            }
+            match store.track(self.has_undo_log).await {
+                Err(Inconclusive(reason)) if self.has_undo_log => {
+                    return self.context.require_copy(format!(
+                        "Locklab cannot add its triggers, perhaps because of an open transaction \
+                         of the application ({reason})"
+                    ));
+                }
+                tracked => tracked?,
+            }
+        }
+        match &mut self.redis {
+            Some(redis) => redis.save().await,
+            None => Ok(()),
+        }
+    }
+
+    async fn describe(&mut self) -> Measured<()> {
+        let mut catalog = Catalog { is_mutable: !self.has_undo_log, ..Catalog::default() };
+        for store in &mut self.stores {
+            store.describe(&mut catalog).await?;
+        }
+        self.gate().send_modify(|it| it.catalog = Some(Arc::new(catalog)));
+        Ok(())
+    }
+
+    /// Starts those that do not run. The workers come first, so that an application's own consumer
+    /// is recognized before it takes a job.
+    async fn start_processes(&mut self) -> Measured<()> {
+        let project = self.commands.project;
+        if let Some(worker) =
+            project.worker.as_ref().filter(|_| self.processes[SLOTS - 1].is_none())
+        {
+            let identities: Vec<Identity> =
+                (OPERATION_SLOTS..SLOTS).map(|it| self.identity(it)).collect();
+            let workers = workers::start(&self.commands, worker, &identities).await?;
+            for (process, worker) in self.processes[OPERATION_SLOTS..].iter_mut().zip(workers) {
+                *process = Some(worker);
+            }
+        }
+        // One after the other, because both may write the same cache files or run migrations.
+        for slot in 0..OPERATION_SLOTS {
+            if let Some(serve) = project.serve.as_ref().filter(|_| self.processes[slot].is_none()) {
+                self.processes[slot] =
+                    Some(self.commands.start_app(serve, &self.identity(slot)).await?);
+            }
+        }
+        Ok(())
+    }
+
+    fn identity(&self, slot: usize) -> Identity {
+        Identity { at: self.addresses[slot], buyer: (slot % 2 + 1) as u8, token: None }
+    }
+
+    pub(crate) fn gate(&self) -> &Gate {
+        &self.commands.gate
+    }
+
+    /// Kills the processes of these slots, and waits until their locks are released.
+    pub(crate) async fn stop(&mut self, slots: &[usize]) -> Measured<()> {
+        slots.iter().for_each(|slot| self.processes[*slot] = None);
+        self.gate().send_modify(|it| {
+            it.generation += 1;
+            slots.iter().for_each(|slot| it.clients[*slot].accepted = 0);
+        });
+        self.await_disconnects(slots).await
+    }
+
+    /// The next reset starts them again.
+    pub(crate) async fn stop_all(&mut self) -> Measured<()> {
+        self.stop(&Vec::from_iter(0..SLOTS)).await
+    }
+
+    /// Clears what a run that failed halfway has left, so that another pair can be checked.
+    pub(crate) async fn recover(&mut self) -> Measured<()> {
+        self.gate().send_modify(|it| drop(it.end_run()));
+        self.stop_all().await?;
+        self.gate().send_modify(|it| {
+            it.violation = None;
+            it.clients.iter_mut().for_each(|client| client.is_preparing = false);
+        });
+        for store in &mut self.stores {
+            store.execute("ROLLBACK").await?;
+        }
+        Ok(())
+    }
+
+    /// Brings back the seed. With `restarts`, the processes also lose what they have cached.
+    pub(crate) async fn reset(
+        &mut self,
+        is_ignored: &dyn Fn(&str) -> bool,
+        restarts: bool,
+    ) -> Measured<()> {
+        let is_used = mem::replace(&mut self.is_used, true);
+        if is_used && (restarts || !self.has_undo_log) {
+            self.stop_all().await?;
+        }
+        if let Some(redis) = &mut self.redis {
+            redis.restore().await?;
+        }
+        if self.has_undo_log {
+            for store in &mut self.stores {
+                store.restore(is_ignored).await?;
+            }
+            self.start_processes().await?;
+        } else if is_used {
+            self.restart_server().await?;
+            self.open().await?;
+        }
+        for (store, targets) in self.stores.iter_mut().zip(mem::take(&mut self.sequence_targets)) {
+            store.advance_sequences(&targets).await?;
+        }
+        self.gate().send_modify(|it| {
+            it.exchanges.clear();
+            it.calls.clear();
+            it.clients.iter_mut().for_each(|client| client.cookies.clear());
+        });
+        Ok(())
+    }
+
+    /// How the committed rows differ from the seed.
+    pub(crate) async fn changes(&mut self) -> Measured<Vec<Change>> {
+        let mut changes = Vec::new();
+        for store in &mut self.stores {
+            changes.extend(store.changes().await?);
+        }
+        Ok(changes)
+    }
+
+    /// Makes the next run continue each sequence apart from the others.
+    pub(crate) async fn spread_sequences(&mut self) -> Measured<()> {
+        self.sequence_targets.clear();
+        for store in &mut self.stores {
+            self.sequence_targets.push(store.sequence_targets().await?);
+        }
+        Ok(())
+    }
+
+    /// Waits until the database has released the locks of the clients that have exited. Those of
+    /// `slots` that have no process must have closed every connection.
+    pub(crate) async fn await_disconnects(&mut self, slots: &[usize]) -> Measured<()> {
+        let deadline = Instant::now() + DISCONNECT_TIMEOUT;
+        let mut changes = self.gate().subscribe();
+        let closed = changes.wait_for(|it| {
+            slots
+                .iter()
+                .all(|slot| self.processes[*slot].is_some() || it.clients[*slot].connections == 0)
+        });
+        if time::timeout_at(deadline, closed).await.is_err() {
+            return inconclusive(
+                "a process outlived the command, and kept its connection. Start servers with --serve",
+            );
+        }
+        let mut closed = Vec::new();
+        self.gate().send_modify(|it| closed = mem::take(&mut it.closed));
+        while !closed.is_empty() && self.stores[0].has_any(&closed).await? {
+            if Instant::now() > deadline {
+                return inconclusive("a statement kept running after its client had disconnected");
+            }
+            time::sleep(Duration::from_millis(2)).await;
+        }
+        Ok(())
+    }
+
+    /// Whether its server reports that a session waits for a lock.
+    pub(crate) async fn is_waiting(&mut self, session: Option<SessionId>) -> Measured<bool> {
+        match (session, &mut self.redis) {
+            (Some(SessionId::Sql(id)), _) => self.stores[0].is_waiting(id).await,
+            (Some(SessionId::Redis(address)), Some(redis)) => redis.is_waiting(address).await,
+            _ => Ok(false),
+        }
+    }
+
+    /// Adds the output of a slot's command and process to the reason for a failure.
+    pub(crate) async fn explain(
+        &self,
+        reason: &str,
+        slot: usize,
+        command: Option<&Process>,
+    ) -> Inconclusive {
+        let name = if slot < OPERATION_SLOTS { "application" } else { "worker" };
+        let programs = [("command", command), (name, self.processes[slot].as_ref())];
+        let programs: Vec<_> =
+            programs.into_iter().filter_map(|(name, it)| Some((name, it?))).collect();
+        self.commands.explain(reason, &programs).await
+    }
+}
