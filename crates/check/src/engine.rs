@@ -9,3 +9,4 @@ pub(crate) mod redis_command;
 pub(crate) mod redis_link;
 pub(crate) mod resp;
 pub(crate) mod scheduler;
+pub(crate) mod text;

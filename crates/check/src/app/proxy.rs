@@ -29,6 +29,7 @@ use self::{peer::Peer, stub::StubReply};
 use crate::{
     app::{
         proxy::{gate::Gate, session::Session},
+        run::ids::Slot,
         statement::dialect::Dialect,
         testbed::prerequisites::{self, Package},
     },
@@ -53,7 +54,7 @@ pub(crate) async fn start(
     tasks: &mut JoinSet<()>,
     protocol: Protocol,
     gate: &Gate,
-    slot: Option<usize>,
+    slot: Option<Slot>,
 ) -> Measured<SocketAddr> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
     let address = listener.local_addr()?;

@@ -5,6 +5,8 @@ pub(crate) mod background_work;
 pub(crate) mod cast;
 pub(crate) mod exchange;
 pub(crate) mod history;
+pub(crate) mod ids;
+pub(crate) mod plan;
 pub(crate) mod replay_flag;
 pub(crate) mod runner;
 mod timing;

@@ -8,4 +8,4 @@ pub(crate) mod fix_trial;
 pub(crate) mod pairs;
 mod repeatability;
 mod schedules;
-mod serial_runs;
+pub(crate) mod serial_runs;

@@ -8,6 +8,8 @@ use tokio::{
     net::TcpStream,
 };
 
+use crate::engine::text::shorten;
+
 /// The most bytes that are buffered per connection and direction.
 pub(crate) const BUFFER_MAX: usize = 1 << 20;
 /// The first byte of a TLS handshake.
@@ -241,16 +243,6 @@ fn word(value: &Value) -> String {
         }
         _ => "…".to_owned(),
     }
-}
-
-/// A text on one line, of at most `max` characters.
-pub(crate) fn shorten(text: &str, max: usize) -> String {
-    let visible = text.trim().chars().map(|it| if it.is_control() { ' ' } else { it });
-    let mut short: Vec<char> = visible.take(max + 1).collect();
-    if short.len() > max {
-        short.splice(max - 1.., ['…']);
-    }
-    short.into_iter().collect()
 }
 
 #[cfg(test)]

@@ -16,8 +16,6 @@ const STEPS_MAX: usize = 20_000;
 
 /// Actors are numbered from 0.
 pub(crate) type Actor = usize;
-/// Names an actor in a schedule. Interchangeable actors have the same role.
-pub(crate) type Role = usize;
 
 pub(crate) enum State<Label> {
     /// The actor's next step is held, until [`System::perform`].
@@ -31,13 +29,13 @@ pub(crate) enum State<Label> {
 pub(crate) trait System {
     /// Names a step, in the same way in every run.
     type Label: Clone + Ord;
+    /// Names an actor in a schedule. Interchangeable actors have the same role.
+    type Role: Copy + Ord;
     /// A fault, or another event that a schedule can inject.
     type Action;
     type Error;
 
-    fn role(&self, actor: Actor) -> Role {
-        actor
-    }
+    fn role(&self, actor: Actor) -> Self::Role;
 
     /// Waits until the actor's state is known.
     async fn state(&mut self, actor: Actor) -> Result<State<Self::Label>, Self::Error>;
@@ -58,7 +56,7 @@ pub(crate) trait System {
 
 /// Identifies a step by its label and not its position, which other steps would shift.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct StepId<Label> {
+pub(crate) struct StepId<Label, Role = Actor> {
     pub actor: Role,
     pub label: Label,
     /// How many steps with this label the role has taken before.
@@ -79,24 +77,24 @@ pub(crate) enum Change<Label, Action> {
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Deviation<Label, Action> {
-    pub before: StepId<Label>,
+pub(crate) struct Deviation<Label, Action, Role = Actor> {
+    pub before: StepId<Label, Role>,
     pub change: Change<Label, Action>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Schedule<Label, Action> {
+pub(crate) struct Schedule<Label, Action, Role = Actor> {
     /// How many actors run in turn. Further ones start only when a deviation switches to them.
     pub actors: usize,
     /// In the order in which they occur.
-    pub deviations: Vec<Deviation<Label, Action>>,
+    pub deviations: Vec<Deviation<Label, Action, Role>>,
 }
 
 /// What a run did.
 #[derive(Debug)]
-pub(crate) struct Trace<Label> {
+pub(crate) struct Trace<Label, Role = Actor> {
     /// Each step, with the number of deviations that preceded it.
-    pub steps: Vec<(StepId<Label>, usize)>,
+    pub steps: Vec<(StepId<Label, Role>, usize)>,
     /// How many deviations occurred.
     pub applied: usize,
     /// Whether every deviation occurred, and the run came to its end.
@@ -154,11 +152,11 @@ struct Preemption<Label> {
 /// Runs a schedule. Actors that do not reach a deviation's step leave the trace incomplete.
 pub(crate) async fn run<S: System>(
     system: &mut S,
-    schedule: &Schedule<S::Label, S::Action>,
-) -> Result<Trace<S::Label>, S::Error> {
+    schedule: &Schedule<S::Label, S::Action, S::Role>,
+) -> Result<Trace<S::Label, S::Role>, S::Error> {
     let mut steps = Vec::new();
     let mut live: BTreeSet<Actor> = (0..schedule.actors).collect();
-    let mut occurrences: BTreeMap<(Role, S::Label), usize> = BTreeMap::new();
+    let mut occurrences: BTreeMap<(S::Role, S::Label), usize> = BTreeMap::new();
     let mut preemptions: Vec<Preemption<S::Label>> = Vec::new();
     let mut yielded: VecDeque<Actor> = VecDeque::new();
     let mut applied = 0;

@@ -9,7 +9,7 @@ use crate::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured, inconclusive},
         redis_command::KeyId,
-        resp::shorten,
+        text::shorten,
     },
     lock::{
         args::CheckArgs,

@@ -20,6 +20,7 @@ use crate::{
         redis_command::Command,
         redis_link::{self, Link, REPLY_TIMEOUT},
         resp::{self, Closed, Frame},
+        text::shorten,
     },
     lock::{
         keyspace_observer::Keyspace,
@@ -261,7 +262,7 @@ impl<'a> Relay<'a> {
             text = format!("EXECABORT Transaction discarded because of: {error}");
         }
         let bytes = format!("-{text}\r\n").into_bytes();
-        let text = resp::shorten(&text, 60);
+        let text = shorten(&text, 60);
         let reply =
             Reply { at: Instant::now(), text, is_error: true, is_real: false, effects: Vec::new() };
         self.history.send_modify(|it| {

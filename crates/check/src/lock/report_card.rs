@@ -6,7 +6,7 @@ use clap::ValueEnum;
 use serde_json::{Value, json};
 
 use crate::{
-    engine::{flags::seconds, redis_command::KeyId, resp::shorten},
+    engine::{flags::seconds, redis_command::KeyId, text::shorten},
     lock::{
         args::CheckArgs,
         deviations::Action,

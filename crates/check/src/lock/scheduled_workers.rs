@@ -367,8 +367,13 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
 
 impl System for ScheduledWorkers<'_, '_> {
     type Label = Label;
+    type Role = Actor;
     type Action = Action;
     type Error = Inconclusive;
+
+    fn role(&self, actor: Actor) -> Actor {
+        actor
+    }
 
     async fn state(&mut self, actor: Actor) -> Measured<State<Label>> {
         if !self.slots[actor].has_started {

@@ -9,7 +9,7 @@ use hyper_util::rt::TokioIo;
 use tokio::{net::TcpListener, task::JoinSet, time::Instant};
 
 use crate::{
-    engine::resp::shorten,
+    engine::text::shorten,
     lock::worker_history::{Fault, History, SharedHistory},
 };
 

@@ -15,12 +15,12 @@ use crate::app::{
         verdict::Verdict,
     },
     project::ignore::Ignored,
-    proxy::gate::Step,
+    proxy::gate::{Step, StepIndex},
     run::{
-        actors::Event,
-        history::Run,
-        replay_flag::{A, B, WORKER},
+        history::{Event, Run},
+        ids::{Role, Slot},
     },
+    search::serial_runs::Baseline,
     statement::parsed::Kind,
     testbed::database::table,
 };
@@ -30,14 +30,18 @@ const SHOWN_MAX: usize = 3;
 
 pub(crate) struct Diagnosis {
     pub explanation: Option<Explanation>,
-    /// The steps whose source lines matter, as indices into the run's steps.
-    pub culprits: Vec<usize>,
+    /// The steps whose source lines matter.
+    pub culprits: Vec<StepIndex>,
     /// All steps of the conflict.
-    pub steps: BTreeSet<usize>,
+    pub steps: BTreeSet<StepIndex>,
 }
 
-/// `serial` begins with the runs in which A and B go first.
-pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored) -> Diagnosis {
+pub(crate) fn diagnose(
+    harm: &Harm,
+    run: &Run,
+    baseline: &Baseline<'_>,
+    ignored: &Ignored,
+) -> Diagnosis {
     let timeline = Timeline::new(run);
     let is_ignored = |step: &Step| {
         let tables = &step.statement.tables;
@@ -49,7 +53,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored
     let failed = timeline.all().filter(|it| timeline[*it].reply.conflict().is_some());
     harmed.extend(failed.filter_map(|it| timeline[it].statement.target.clone()));
     let stale_read = || {
-        let stale = stale_read::find(&timeline, &harmed, serial, &is_ignored)?;
+        let stale = stale_read::find(&timeline, &harmed, baseline, &is_ignored)?;
         locks::explain(&timeline, stale).or_else(|| {
             Some(locks::note_different_keys(
                 &timeline,
@@ -74,9 +78,9 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored
                 deadlock::missing_retry(&timeline).filter(|_| harm.verdict == Verdict::Error)
             })
             .or_else(|| locks::ignored_refusal(&timeline))
-            .or_else(|| locks::ignored_empty_lock(&timeline, serial))
-            .or_else(|| ignored_row_count(&timeline, serial, &is_ignored))
-            .or_else(|| read_back(&timeline, harm, serial))
+            .or_else(|| locks::ignored_empty_lock(&timeline, baseline))
+            .or_else(|| ignored_row_count(&timeline, baseline, &is_ignored))
+            .or_else(|| read_back(&timeline, harm, baseline))
             .or_else(stale_read)
             .or_else(|| locks::merged_replacements(&timeline).filter(|_| has_extra_rows)),
     };
@@ -84,10 +88,11 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, serial: &[Run], ignored: &Ignored
         Some(it) => (it.culprits.clone(), it.culprits.iter().chain(&it.context).copied().collect()),
         None => unexplained(&timeline, &harmed, &is_ignored),
     };
-    let is_notable =
-        |it: &usize| timeline[*it].reply.conflict().is_some() || timeline[*it].tampering.is_some();
+    let is_notable = |it: &StepIndex| {
+        timeline[*it].reply.conflict().is_some() || timeline[*it].tampering.is_some()
+    };
     steps.extend(timeline.all().filter(is_notable).take(SHOWN_MAX));
-    let ends: Vec<usize> = steps.iter().filter_map(|it| timeline.end_of(*it)).collect();
+    let ends: Vec<StepIndex> = steps.iter().filter_map(|it| timeline.end_of(*it)).collect();
     steps.extend(ends);
     Diagnosis { explanation, culprits, steps }
 }
@@ -97,11 +102,11 @@ fn unexplained(
     timeline: &Timeline<'_>,
     harmed: &BTreeSet<String>,
     is_ignored: &dyn Fn(&Step) -> bool,
-) -> (Vec<usize>, BTreeSet<usize>) {
+) -> (Vec<StepIndex>, BTreeSet<StepIndex>) {
     let paused = timeline.paused();
     let opener = paused.and_then(|it| timeline.before(it).rfind(|it| !is_ignored(&timeline[*it])));
-    let mut steps: BTreeSet<usize> = opener.into_iter().chain(paused).collect();
-    let is_harmed = |it: &usize| {
+    let mut steps: BTreeSet<StepIndex> = opener.into_iter().chain(paused).collect();
+    let is_harmed = |it: &StepIndex| {
         let statement = &timeline[*it].statement;
         let has_waited = timeline.run.events.contains(&Event::Waited(*it));
         let is_related = harmed.is_empty()
@@ -109,7 +114,7 @@ fn unexplained(
             || statement.kind == Kind::Call;
         has_waited || statement.may_change() && is_related && !is_ignored(&timeline[*it])
     };
-    let slots: BTreeSet<usize> = timeline.all().map(|it| timeline[it].slot).collect();
+    let slots: BTreeSet<Slot> = timeline.all().map(|it| timeline[it].slot).collect();
     steps.extend(
         slots.into_iter().flat_map(|slot| timeline.of(slot).filter(is_harmed).take(SHOWN_MAX)),
     );
@@ -122,18 +127,18 @@ fn unexplained(
 }
 
 fn job_before_commit(timeline: &Timeline<'_>) -> Option<Explanation> {
-    let is_job = |it: &usize| timeline[*it].slot >= WORKER && !timeline[*it].is_poll;
+    let is_job = |it: &StepIndex| timeline[*it].slot.is_worker() && !timeline[*it].is_poll;
     timeline.all().filter(is_job).filter(|it| timeline[*it].statement.kind < Kind::Redis).find_map(|job| {
-        let is_uncommitted = |it: &usize| {
+        let is_uncommitted = |it: &StepIndex| {
             let step = &timeline[*it];
-            step.slot < WORKER
+            step.slot.is_operation()
                 && step.has_effect()
                 && step.statement.target.as_ref().is_some_and(|it| timeline[job].statement.tables.contains(it))
                 && timeline.time(*it) < timeline.time(job)
                 && timeline.visible_at(*it).is_some_and(|at| at > timeline.time(job))
         };
         let write = timeline.all().find(is_uncommitted)?;
-        let is_enqueue = |it: &usize| timeline[*it].statement.kind == Kind::Redis && timeline[*it].statement.may_change();
+        let is_enqueue = |it: &StepIndex| timeline[*it].statement.kind == Kind::Redis && timeline[*it].statement.may_change();
         let enqueue = timeline.of(timeline[write].slot).filter(is_enqueue).rfind(|it| timeline.time(*it) < timeline.time(job))?;
         // The job must be this operation's: the first that a worker began after the enqueue.
         let is_own = timeline.before(job).filter(is_job).all(|it| timeline.time(it) > timeline.time(enqueue));
@@ -146,24 +151,26 @@ fn job_before_commit(timeline: &Timeline<'_>) -> Option<Explanation> {
 /// A guarded write that matched no row, after which the operation reported success.
 fn ignored_row_count(
     timeline: &Timeline<'_>,
-    serial: &[Run],
+    baseline: &Baseline<'_>,
     is_ignored: &dyn Fn(&Step) -> bool,
 ) -> Option<Explanation> {
-    let is_void = |it: &usize| {
+    let is_void = |it: &StepIndex| {
         let step = &timeline[*it];
         let is_same = |other: &Step| other.statement.label() == step.statement.label();
-        let usually_writes = serial.get(step.slot).is_some_and(|run| {
-            let mut same = run.steps_of(step.slot).filter(|it| is_same(it)).peekable();
-            same.peek().is_some() && same.all(Step::has_effect)
-        });
+        let own = baseline.starting_with(step.role()).steps_of(step.role());
+        let mut same = own.filter(|other| is_same(other)).peekable();
+        let usually_writes = same.peek().is_some() && same.all(Step::has_effect);
         // If it is also void when the operation runs second, the code expects that.
-        let is_expected =
-            serial.iter().flat_map(|run| &run.steps).any(|it| is_same(it) && is_void_write(it));
+        let is_expected = baseline
+            .serial
+            .iter()
+            .flat_map(|run| &run.steps)
+            .any(|it| is_same(it) && is_void_write(it));
         is_void_write(step)
             && !is_ignored(step)
             && usually_writes
             && !is_expected
-            && timeline.run.outcome.succeeded.contains(&step.slot)
+            && timeline.run.outcome.succeeded.contains(&step.role())
             && !timeline.after(*it).any(|later| {
                 timeline[later].statement.target == step.statement.target
                     && timeline[later].has_effect()
@@ -183,14 +190,14 @@ fn ignored_row_count(
 }
 
 /// An operation reads its own write back, and gets the other one's.
-fn read_back(timeline: &Timeline<'_>, harm: &Harm, serial: &[Run]) -> Option<Explanation> {
+fn read_back(timeline: &Timeline<'_>, harm: &Harm, baseline: &Baseline<'_>) -> Option<Explanation> {
     let paused = timeline.paused()?;
-    let is_read = |it: &usize| {
+    let is_read = |it: &StepIndex| {
         timeline[*it].statement.kind == Kind::Read && timeline.time(*it) >= timeline.time(paused)
     };
     let read = timeline.of(timeline[paused].slot).find(is_read).filter(|it| *it == paused)?;
     let reader = &timeline[read].statement;
-    let writes_it = |it: &usize| {
+    let writes_it = |it: &StepIndex| {
         timeline[*it].has_effect()
             && timeline[*it].statement.target.as_ref().is_some_and(|it| reader.tables.contains(it))
     };
@@ -202,8 +209,8 @@ fn read_back(timeline: &Timeline<'_>, harm: &Harm, serial: &[Run]) -> Option<Exp
     let is_total = reader.has("count (") || reader.has("sum (");
     let is_changed =
         harm.differences.iter().any(|it| matches!(it.kind, DifferenceKind::Changed { .. }));
-    let usual: BTreeSet<String> = serial
-        .first()?
+    let usual: BTreeSet<String> = baseline
+        .starting_with(Role::A)
         .steps
         .iter()
         .filter(|it| it.statement.label() == reader.label())
@@ -241,16 +248,16 @@ fn expired_lock(timeline: &Timeline<'_>, race: Option<Explanation>) -> Option<Ex
 /// An actor caches what it read or wrote, after another one has changed it.
 fn stale_cache(timeline: &Timeline<'_>) -> Option<Explanation> {
     let is_set =
-        |it: &usize| timeline[*it].statement.kind == Kind::Redis && timeline[*it].has_effect();
+        |it: &StepIndex| timeline[*it].statement.kind == Kind::Redis && timeline[*it].has_effect();
     timeline.all().filter(is_set).rev().find_map(|set| {
         let source = timeline.before(set).rfind(|it| !timeline[*it].statement.tables.is_empty())?;
-        let is_newer = |it: &usize| {
+        let is_newer = |it: &StepIndex| {
             timeline[*it].has_effect()
                 && timeline[*it].statement.target.as_ref().is_some_and(|it| timeline[source].statement.tables.contains(it))
                 && timeline.visible_at(*it).is_some_and(|at| at > timeline.time(source))
         };
         let change = timeline.of_others(set).find(is_newer)?;
-        let shares_key = |it: &usize| timeline[*it].written_keys().any(|key| timeline[set].written_keys().any(|it| it == key));
+        let shares_key = |it: &StepIndex| timeline[*it].written_keys().any(|key| timeline[set].written_keys().any(|it| it == key));
         let invalidation = timeline.of(timeline[change].slot).rfind(shares_key).filter(|it| timeline.time(*it) < timeline.time(set))?;
         let is_early = timeline.visible_at(change).is_some_and(|at| at > timeline.time(invalidation));
         let (cause, advice) = match is_early {
@@ -269,15 +276,19 @@ fn stale_cache(timeline: &Timeline<'_>) -> Option<Explanation> {
 
 /// An operation commits a write, and is refused by a later statement.
 fn partial_commit(timeline: &Timeline<'_>, harmed: &BTreeSet<String>) -> Option<Explanation> {
-    let slot = [A, B].into_iter().find(|it| !timeline.run.outcome.succeeded.contains(it))?;
-    let is_harmful = |it: &usize| {
+    let slot = Role::OPERATIONS
+        .into_iter()
+        .find(|it| !timeline.run.outcome.succeeded.contains(it))?
+        .slot();
+    let is_harmful = |it: &StepIndex| {
         let statement = &timeline[*it].statement;
         timeline.is_lasting_work(*it)
             && (statement.kind == Kind::Call || !statement.tables.is_disjoint(harmed))
     };
     let write = timeline.of(slot).find(is_harmful)?;
     let committed = timeline.visible_at(write)?;
-    let is_refusal = |it: &usize| is_void_write(&timeline[*it]) || timeline[*it].reply.is_error();
+    let is_refusal =
+        |it: &StepIndex| is_void_write(&timeline[*it]) || timeline[*it].reply.is_error();
     let refusal =
         timeline.after(write).find(|it| timeline.time(*it) > committed && is_refusal(it))?;
     let is_unseen_request =
@@ -305,12 +316,12 @@ fn partial_commit(timeline: &Timeline<'_>, harmed: &BTreeSet<String>) -> Option<
 fn retry(timeline: &Timeline<'_>, harm: &Harm) -> Option<Explanation> {
     let first = harm.differences.first()?;
     let is_call = matches!(first.source, Source::Call | Source::Email);
-    let is_harmed = |it: &usize| {
+    let is_harmed = |it: &StepIndex| {
         let statement = &timeline[*it].statement;
         let is_target = statement.target.as_deref() == Some(&table::word(&first.name));
         timeline.is_lasting(*it) && if is_call { statement.kind == Kind::Call } else { is_target }
     };
-    let [own, repeated] = [A, B].map(|slot| timeline.of(slot).find(is_harmed));
+    let [own, repeated] = Slot::OPERATIONS.map(|slot| timeline.of(slot).find(is_harmed));
     let is_extra = matches!(first.kind, DifferenceKind::Extra { .. });
     let (anomaly, cause, advice) = match (timeline.run.fault, is_call) {
         (_, true) if is_extra && first.source == Source::Call => (
@@ -337,11 +348,11 @@ fn retry(timeline: &Timeline<'_>, harm: &Harm) -> Option<Explanation> {
             "Commit the work and the record of it in one database transaction.",
         ),
     };
-    let committed = timeline.of(A).filter(|it| timeline.is_lasting(*it));
-    let culprits: Vec<usize> = own.or(committed.clone().next_back()).into_iter().collect();
+    let committed = timeline.of(Slot::A).filter(|it| timeline.is_lasting(*it));
+    let culprits: Vec<StepIndex> = own.or(committed.clone().next_back()).into_iter().collect();
     let retried =
-        timeline.of(B).filter(|it| timeline[*it].statement.kind != Kind::End).take(SHOWN_MAX);
-    let has_workers = timeline.all().any(|it| timeline[it].slot >= WORKER);
+        timeline.of(Slot::B).filter(|it| timeline[*it].statement.kind != Kind::End).take(SHOWN_MAX);
+    let has_workers = timeline.all().any(|it| timeline[it].slot.is_worker());
     (!has_workers).then(|| {
         Explanation::new(anomaly, cause, advice)
             .at(&culprits)

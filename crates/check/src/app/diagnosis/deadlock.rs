@@ -5,7 +5,8 @@ use crate::app::{
         timeline::Timeline,
         vocabulary::{Anomaly, Explanation},
     },
-    run::actors::Event,
+    proxy::gate::StepIndex,
+    run::history::Event,
     statement::{
         parsed::{Kind, Statement},
         reply::Conflict,
@@ -15,7 +16,7 @@ use crate::app::{
 const RETRY: &str = "Also retry a transaction that fails with a deadlock.";
 
 /// The steps of a deadlock: the one that the database aborted, and the one that waited for it.
-type Cycle = [usize; 2];
+type Cycle = [StepIndex; 2];
 
 pub(super) fn explain(timeline: &Timeline<'_>) -> Option<Explanation> {
     let victim =
@@ -50,8 +51,8 @@ fn is_insert(statement: &Statement) -> bool {
 fn held(
     timeline: &Timeline<'_>,
     cycle: Cycle,
-    is_held: impl Fn(usize, usize) -> bool,
-) -> Option<[usize; 2]> {
+    is_held: impl Fn(StepIndex, StepIndex) -> bool,
+) -> Option<[StepIndex; 2]> {
     let [one, other] = [0, 1].map(|side| {
         let mut earlier = timeline.before(cycle[side]);
         earlier.find(|it| {
@@ -67,7 +68,7 @@ fn lock_order(
     cycle: Cycle,
     is_same_row: fn(&[String], &[String]) -> bool,
 ) -> Option<Explanation> {
-    let locks_row = |lock: usize, wanted: usize| {
+    let locks_row = |lock: StepIndex, wanted: StepIndex| {
         let [lock, wanted] = [lock, wanted].map(|it| &timeline[it].statement);
         lock.kind == Kind::Write
             && !lock.has("share")
@@ -142,9 +143,10 @@ fn lock_upgrade(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
 
 /// The isolation level has prevented the race, and the operation died of the error that says so.
 pub(super) fn missing_retry(timeline: &Timeline<'_>) -> Option<Explanation> {
-    let is_failure = |it: &usize| timeline[*it].reply.conflict() == Some(Conflict::Serialization);
+    let is_failure =
+        |it: &StepIndex| timeline[*it].reply.conflict() == Some(Conflict::Serialization);
     let failure = timeline.all().find(is_failure)?;
-    let is_fatal = timeline.run.outcome.errors.contains_key(&timeline[failure].slot);
+    let is_fatal = timeline.run.outcome.errors.contains_key(&timeline[failure].role());
     let first = timeline.before(failure).find(|it| timeline.share_transaction(*it, failure));
     let label = timeline[first.unwrap_or(failure)].statement.label();
     let has_retried = timeline.after(failure).any(|it| timeline[it].statement.label() == label);

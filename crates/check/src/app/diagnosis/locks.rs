@@ -7,8 +7,8 @@ use crate::app::{
         vocabulary::{Anomaly, Explanation},
     },
     judge::observation::is_refused_lock,
-    proxy::gate::Step,
-    run::history::Run,
+    proxy::gate::{Step, StepIndex},
+    search::serial_runs::Baseline,
     statement::{
         parsed::{Kind, Statement},
         reply::Reply,
@@ -55,7 +55,7 @@ pub(super) fn ignored_refusal(timeline: &Timeline<'_>) -> Option<Explanation> {
         .all()
         .filter(|it| is_refused_lock(&timeline[*it]) && !timeline[*it].statement.has("skip locked"))
         .find_map(|lock| {
-            let is_retry = |it: usize| is_same_lock(&timeline[lock], &timeline[it]);
+            let is_retry = |it: StepIndex| is_same_lock(&timeline[lock], &timeline[it]);
             let write = timeline.after(lock).find(|it| timeline.is_lasting_work(*it))?;
             let cause = format!("{} did not get the lock, but went on.", timeline.actor(lock));
             let advice = "Check the result of the lock call, and stop or retry if it failed.";
@@ -68,7 +68,10 @@ pub(super) fn ignored_refusal(timeline: &Timeline<'_>) -> Option<Explanation> {
 }
 
 /// A locking read whose row no longer matched, after which the operation did its work.
-pub(super) fn ignored_empty_lock(timeline: &Timeline<'_>, serial: &[Run]) -> Option<Explanation> {
+pub(super) fn ignored_empty_lock(
+    timeline: &Timeline<'_>,
+    baseline: &Baseline<'_>,
+) -> Option<Explanation> {
     let is_empty = |step: &Step| matches!(step.reply, Reply::Rows { count: 0, .. });
     timeline.all().find_map(|lock| {
         let step = &timeline[lock];
@@ -76,7 +79,12 @@ pub(super) fn ignored_empty_lock(timeline: &Timeline<'_>, serial: &[Run]) -> Opt
         let is_unexpected = step.statement.is_locking()
             && is_empty(step)
             && !step.statement.has("skip locked")
-            && serial.iter().flat_map(|it| &it.steps).filter(is_same).all(|it| !is_empty(it));
+            && baseline
+                .serial
+                .iter()
+                .flat_map(|it| &it.steps)
+                .filter(is_same)
+                .all(|it| !is_empty(it));
         let write =
             timeline.after(lock).find(|it| is_unexpected && timeline.is_lasting_work(*it))?;
         let cause = format!(
@@ -95,7 +103,7 @@ pub(super) fn ignored_empty_lock(timeline: &Timeline<'_>, serial: &[Run]) -> Opt
 
 pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Explanation> {
     let StaleRead { read, write, missed } = stale;
-    let is_relevant = |it: &usize| {
+    let is_relevant = |it: &StepIndex| {
         let tables = &timeline[*it].statement.tables;
         let is_shared =
             timeline.of_others(*it).any(|other| is_same_lock(&timeline[*it], &timeline[other]));
@@ -143,7 +151,7 @@ fn is_released_at_once(lock: &Step) -> bool {
 fn held_before(
     timeline: &Timeline<'_>,
     StaleRead { read, write, missed }: StaleRead,
-    lock: usize,
+    lock: StepIndex,
 ) -> Option<Explanation> {
     let early =
         |cause: String, advice: &str| Explanation::new(Anomaly::EarlyRelease, cause, advice);
@@ -156,7 +164,7 @@ fn held_before(
     }
     let mut between =
         timeline.after(lock).take_while(|it| timeline.time(*it) < timeline.time(write));
-    let is_end = |it: &usize| {
+    let is_end = |it: &StepIndex| {
         timeline[*it].statement.kind == Kind::End && timeline.share_transaction(lock, *it)
     };
     if let Some(end) = between
@@ -220,9 +228,9 @@ pub(super) fn note_different_keys(
     mut explanation: Explanation,
 ) -> Explanation {
     let is_named_lock =
-        |it: &usize| is_lock(&timeline[*it]) && timeline[*it].statement.tables.is_empty();
+        |it: &StepIndex| is_lock(&timeline[*it]) && timeline[*it].statement.tables.is_empty();
     let [own, rival] = [read, missed].map(|it| timeline.before(it).rfind(is_named_lock));
-    let is_shared = |lock: usize| {
+    let is_shared = |lock: StepIndex| {
         timeline.of_others(lock).any(|it| is_same_lock(&timeline[lock], &timeline[it]))
     };
     let Some((own, rival)) =
@@ -236,7 +244,7 @@ pub(super) fn note_different_keys(
 
 /// Both delete the rows of a set and insert their own, and the second `DELETE` misses the new rows.
 pub(super) fn merged_replacements(timeline: &Timeline<'_>) -> Option<Explanation> {
-    let refill = |delete: usize| {
+    let refill = |delete: StepIndex| {
         timeline.after(delete).find(|it| {
             let statement = &timeline[*it].statement;
             statement.normalized.starts_with("insert ")

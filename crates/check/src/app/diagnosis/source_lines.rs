@@ -13,16 +13,17 @@ use serde::Serialize;
 use crate::{
     app::{
         diagnosis::stack_trace::{self, Frame},
-        proxy::gate::REJECTION,
+        proxy::gate::{REJECTION, StepIndex},
         run::{
             actors::Conditions,
             cast::Cast,
             history::Run,
-            replay_flag::{Fault, FaultKind},
+            plan::{Fault, FaultKind},
             runner::Runner,
         },
+        statement::parsed::Label,
     },
-    engine::{inconclusive::Measured, resp::shorten},
+    engine::{inconclusive::Measured, text::shorten},
 };
 
 /// Where Rails, Laravel and Symfony log.
@@ -73,7 +74,7 @@ pub(crate) struct SourceLine {
 #[derive(Debug, Clone, Default)]
 pub(crate) struct SourceLines {
     pub was_tried: bool,
-    traces: BTreeMap<u32, Vec<SourceLine>>,
+    traces: BTreeMap<Label, Vec<SourceLine>>,
 }
 
 impl SourceLines {
@@ -82,7 +83,7 @@ impl SourceLines {
         runner: &mut Runner<'_>,
         cast: &Cast<'_>,
         run: &Run,
-        steps: &[usize],
+        steps: &[StepIndex],
     ) -> Measured<Self> {
         let mut traces = BTreeMap::new();
         for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
@@ -98,7 +99,7 @@ impl SourceLines {
             let files = log_sizes()
                 .into_keys()
                 .map(|path| appended(&path, sizes.get(&path).copied().unwrap_or_default()));
-            let outputs = probe.logs.iter().cloned().chain(endings).chain(files).chain(bodies);
+            let outputs = probe.logs.values().cloned().chain(endings).chain(files).chain(bodies);
             let mut found = outputs.map(|it| {
                 stack_trace::frames(&it, REJECTION)
                     .iter()
@@ -121,7 +122,7 @@ impl SourceLines {
 
     /// The line of a statement. If that is in a package or a generic helper, the user's line that
     /// leads there follows.
-    pub(crate) fn of(&self, label: u32) -> Vec<SourceLine> {
+    pub(crate) fn of(&self, label: Label) -> Vec<SourceLine> {
         let Some(trace) = self.traces.get(&label) else { return Vec::new() };
         // A helper that sends every statement says nothing about this one.
         let others = self.traces.iter().filter(|(other, _)| **other != label).map(|(_, it)| it);
@@ -212,7 +213,7 @@ mod tests {
     }
 
     fn shown(sources: &SourceLines, label: u32) -> Vec<String> {
-        sources.of(label).into_iter().map(|it| format!("{}:{}", it.file, it.line)).collect()
+        sources.of(Label(label)).into_iter().map(|it| format!("{}:{}", it.file, it.line)).collect()
     }
 
     #[test]
@@ -225,8 +226,10 @@ mod tests {
                 ("shop.py", line),
             ])
         };
-        let sources =
-            SourceLines { was_tried: true, traces: [(1, trace(10)), (2, trace(12))].into() };
+        let sources = SourceLines {
+            was_tried: true,
+            traces: [(Label(1), trace(10)), (Label(2), trace(12))].into(),
+        };
         assert_eq!(
             [shown(&sources, 1), shown(&sources, 2), shown(&sources, 3)],
             [&["shop.py:10"][..], &["shop.py:12"], &[]]
@@ -240,7 +243,7 @@ mod tests {
             ("/v/site-packages/oscar/stock.py", 2),
             ("urls.py", 3),
         ]);
-        let sources = SourceLines { was_tried: true, traces: [(1, trace)].into() };
+        let sources = SourceLines { was_tried: true, traces: [(Label(1), trace)].into() };
         assert_eq!(shown(&sources, 1), ["oscar/stock.py:2", "urls.py:3"]);
     }
 }

@@ -7,8 +7,9 @@ use crate::app::{
         timeline::Timeline,
         vocabulary::{Anomaly, Candidate, Explanation},
     },
-    proxy::gate::Step,
-    run::{cast::other, history::Run, replay_flag::WORKER},
+    proxy::gate::{Step, StepIndex},
+    run::ids::Slot,
+    search::serial_runs::Baseline,
     statement::{
         parsed::{Interior, Kind, Statement},
         reply::{Conflict, Reply},
@@ -17,21 +18,20 @@ use crate::app::{
 
 const SERIALIZABLE: &str = "run the transaction at `SERIALIZABLE`, and retry it when it fails";
 
-/// Each is the index of a step.
 #[derive(Debug, Clone, Copy)]
 pub(super) struct StaleRead {
-    pub read: usize,
+    pub read: StepIndex,
     /// What the same actor then did.
-    pub write: usize,
+    pub write: StepIndex,
     /// The other actor's write that the read missed.
-    pub missed: usize,
+    pub missed: StepIndex,
 }
 
-/// The best candidate. `harmed` has the tables that differ, and `serial` the runs with A and B first.
+/// The best candidate. `harmed` has the tables that differ.
 pub(super) fn find(
     timeline: &Timeline<'_>,
     harmed: &BTreeSet<String>,
-    serial: &[Run],
+    baseline: &Baseline<'_>,
     is_ignored: &dyn Fn(&Step) -> bool,
 ) -> Option<StaleRead> {
     let paused = timeline.paused();
@@ -45,7 +45,7 @@ pub(super) fn find(
         {
             return None;
         }
-        let is_stale = staleness(timeline, read, serial);
+        let is_stale = staleness(timeline, read, baseline);
         let rivals = timeline.of_others(read).filter(|it| {
             let writes = &timeline[*it].statement.footprint.writes;
             let is_unseen = timeline.visible_at(*it).is_some_and(|at| {
@@ -56,13 +56,13 @@ pub(super) fn find(
                 && (is_twin || is_unseen && footprint.reads.shares_resource(writes))
         });
         let shares_key =
-            |it: &usize| footprint.reads.shares_key(&timeline[*it].statement.footprint.writes);
+            |it: &StepIndex| footprint.reads.shares_key(&timeline[*it].statement.footprint.writes);
         // The other actor has run the same code, and made the same decision.
         let is_mirrored =
-            |it: &usize| timeline.twin(*it).is_some_and(|it| timeline[it].slot == step.slot);
+            |it: &StepIndex| timeline.twin(*it).is_some_and(|it| timeline[it].slot == step.slot);
         let missed = rivals
             .clone()
-            .find(|it| is_mirrored(it) && (shares_key(it) || step.slot >= WORKER))
+            .find(|it| is_mirrored(it) && (shares_key(it) || step.slot.is_worker()))
             .or_else(|| rivals.clone().find(shares_key))
             .or(rivals.clone().next().filter(|_| is_stale == Some(true) || is_hidden))?;
         let write = decided_write(timeline, read, harmed).or(is_hidden.then_some(read))?;
@@ -99,14 +99,14 @@ fn stores_total(read: &Step, write: &Step) -> bool {
 }
 
 /// Whether the read gets another result when its operation runs second. `None` if that is unknown.
-fn staleness(timeline: &Timeline<'_>, read: usize, serial: &[Run]) -> Option<bool> {
+fn staleness(timeline: &Timeline<'_>, read: StepIndex, baseline: &Baseline<'_>) -> Option<bool> {
     let step = &timeline[read];
     let label = step.statement.label();
     let occurrence =
         timeline.before(read).filter(|it| timeline[*it].statement.label() == label).count();
-    let second = serial.get(other(step.slot)).filter(|_| step.slot < WORKER)?;
+    let second = step.slot.is_operation().then(|| baseline.starting_with(step.role().other()))?;
     let same =
-        second.steps_of(step.slot).filter(|it| it.statement.label() == label).nth(occurrence)?;
+        second.steps_of(step.role()).filter(|it| it.statement.label() == label).nth(occurrence)?;
     // The rest of a long value, or of many rows, may differ unseen.
     let is_whole = match &step.reply {
         Reply::Rows { first, count, .. } => *count <= 1 && !first.iter().any(|it| it.contains('…')),
@@ -116,7 +116,11 @@ fn staleness(timeline: &Timeline<'_>, read: usize, serial: &[Run]) -> Option<boo
 }
 
 /// The later write that best explains the harm.
-fn decided_write(timeline: &Timeline<'_>, read: usize, harmed: &BTreeSet<String>) -> Option<usize> {
+fn decided_write(
+    timeline: &Timeline<'_>,
+    read: StepIndex,
+    harmed: &BTreeSet<String>,
+) -> Option<StepIndex> {
     let step = &timeline[read].statement;
     let writes = timeline.after(read).filter(|it| {
         let write = &timeline[*it].statement;
@@ -143,11 +147,11 @@ pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Expla
     let is_aggregate = is_aggregate(reader);
     let is_transaction = timeline.share_transaction(read, write);
     let serializable = is_transaction.then_some(Candidate::Serializable);
-    let is_insert = |it: usize| timeline[it].statement.normalized.starts_with("insert ");
+    let is_insert = |it: StepIndex| timeline[it].statement.normalized.starts_with("insert ");
     let overwrites = writer.clauses.assignments.iter().any(|it| !it.is_relative);
     let is_same_table = writer.target.as_ref().is_some_and(|it| reader.tables.contains(it));
     let explanation = if reader.kind == Kind::Redis {
-        (writer.kind == Kind::Redis).then(|| redis_update(&actor, &other))?
+        (writer.kind == Kind::Redis).then(|| redis_update(actor, other))?
     } else if read == write {
         one_statement(timeline, read)
     } else if is_aggregate && overwrites && !is_same_table && is_insert(missed) {
@@ -207,7 +211,7 @@ fn is_other_row(timeline: &Timeline<'_>, StaleRead { read, write, missed }: Stal
             || matches!(timeline[read].reply, Reply::Rows { count: 2.., .. }))
 }
 
-fn redis_update(actor: &str, other: &str) -> Explanation {
+fn redis_update(actor: Slot, other: Slot) -> Explanation {
     Explanation::new(
         Anomaly::CheckThenAct,
         format!("{other} changed the key between {actor}'s read and {actor}'s write."),
@@ -215,7 +219,7 @@ fn redis_update(actor: &str, other: &str) -> Explanation {
     )
 }
 
-fn one_statement(timeline: &Timeline<'_>, step: usize) -> Explanation {
+fn one_statement(timeline: &Timeline<'_>, step: StepIndex) -> Explanation {
     let statement = &timeline[step].statement;
     if statement.normalized.starts_with("create ") {
         return Explanation::new(

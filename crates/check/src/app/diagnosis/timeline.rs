@@ -3,28 +3,29 @@
 use std::ops::Index;
 
 use crate::app::{
-    proxy::gate::Step,
+    proxy::gate::{Step, StepIndex},
     run::{
-        actors::Event,
-        history::Run,
-        replay_flag::{WORKER, letter},
+        history::{Event, Run},
+        ids::Slot,
     },
     statement::parsed::Kind,
 };
 
-/// A step is named by its index in [`Run::steps`].
+/// The place of a step in a [`Timeline`].
+pub(super) type Time = usize;
+
 pub(super) struct Timeline<'a> {
     pub run: &'a Run,
     /// Without the polls that found nothing.
-    pub order: Vec<usize>,
+    pub order: Vec<StepIndex>,
     /// The place of each step in `order`.
-    times: Vec<usize>,
+    times: Vec<Time>,
 }
 
-impl Index<usize> for Timeline<'_> {
+impl Index<StepIndex> for Timeline<'_> {
     type Output = Step;
 
-    fn index(&self, step: usize) -> &Step {
+    fn index(&self, step: StepIndex) -> &Step {
         &self.run.steps[step]
     }
 }
@@ -35,72 +36,81 @@ impl<'a> Timeline<'a> {
             Event::Answered(index) => Some(index),
             _ => None,
         });
-        let order: Vec<usize> = answered
+        let order: Vec<StepIndex> = answered
             .filter(|it| !run.steps[*it].is_poll || !run.steps[*it].reply.is_empty())
             .collect();
-        let mut times = vec![usize::MAX; run.steps.len()];
-        order.iter().enumerate().for_each(|(time, step)| times[*step] = time);
+        let mut times = vec![Time::MAX; run.steps.len()];
+        order.iter().enumerate().for_each(|(time, step)| times[step.0] = time);
         Self { run, order, times }
     }
 
-    pub(super) fn time(&self, step: usize) -> usize {
-        self.times[step]
+    pub(super) fn time(&self, step: StepIndex) -> Time {
+        self.times[step.0]
     }
 
-    pub(super) fn all(&self) -> impl DoubleEndedIterator<Item = usize> + Clone {
+    pub(super) fn all(&self) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.order.iter().copied()
     }
 
-    pub(super) fn of(&self, slot: usize) -> impl DoubleEndedIterator<Item = usize> + Clone {
+    pub(super) fn of(&self, slot: Slot) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.all().filter(move |it| self[*it].slot == slot)
     }
 
     /// The earlier steps of the same actor.
-    pub(super) fn before(&self, step: usize) -> impl DoubleEndedIterator<Item = usize> + Clone {
+    pub(super) fn before(
+        &self,
+        step: StepIndex,
+    ) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.of(self[step].slot).filter(move |it| self.time(*it) < self.time(step))
     }
 
-    pub(super) fn after(&self, step: usize) -> impl DoubleEndedIterator<Item = usize> + Clone {
+    pub(super) fn after(
+        &self,
+        step: StepIndex,
+    ) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.of(self[step].slot).filter(move |it| self.time(*it) > self.time(step))
     }
 
-    pub(super) fn of_others(&self, step: usize) -> impl DoubleEndedIterator<Item = usize> + Clone {
+    pub(super) fn of_others(
+        &self,
+        step: StepIndex,
+    ) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.all().filter(move |it| self[*it].slot != self[step].slot)
     }
 
-    pub(super) fn share_transaction(&self, one: usize, other: usize) -> bool {
+    pub(super) fn share_transaction(&self, one: StepIndex, other: StepIndex) -> bool {
         self[one].transaction.is_some() && self[one].transaction == self[other].transaction
     }
 
     /// The step that ends the transaction of this one.
-    pub(super) fn end_of(&self, step: usize) -> Option<usize> {
+    pub(super) fn end_of(&self, step: StepIndex) -> Option<StepIndex> {
         self.after(step)
             .find(|it| self.share_transaction(step, *it) && self[*it].statement.ends_transaction())
     }
 
     /// When other actors could see its effect. `None` if it was rolled back.
-    pub(super) fn visible_at(&self, step: usize) -> Option<usize> {
+    pub(super) fn visible_at(&self, step: StepIndex) -> Option<Time> {
         if self[step].transaction.is_none() {
             return Some(self.time(step));
         }
-        let is_commit = |it: &usize| {
+        let is_commit = |it: &StepIndex| {
             !self[*it].statement.normalized.contains("rollback") && !self[*it].reply.is_error()
         };
         self.end_of(step).filter(is_commit).map(|it| self.time(it))
     }
 
     /// Whether it changed something for good.
-    pub(super) fn is_lasting(&self, step: usize) -> bool {
+    pub(super) fn is_lasting(&self, step: StepIndex) -> bool {
         self[step].has_effect() && self.visible_at(step).is_some()
     }
 
     /// Whether it changed rows or the outside world for good.
-    pub(super) fn is_lasting_work(&self, step: usize) -> bool {
+    pub(super) fn is_lasting_work(&self, step: StepIndex) -> bool {
         self.is_lasting(step) && self[step].statement.kind != Kind::Redis
     }
 
     /// The same statement, as another actor sent it.
-    pub(super) fn twin(&self, step: usize) -> Option<usize> {
+    pub(super) fn twin(&self, step: StepIndex) -> Option<StepIndex> {
         let label = self[step].statement.label();
         let occurrence =
             self.before(step).filter(|it| self[*it].statement.label() == label).count();
@@ -108,18 +118,14 @@ impl<'a> Timeline<'a> {
     }
 
     /// The step before which the first pause came.
-    pub(super) fn paused(&self) -> Option<usize> {
+    pub(super) fn paused(&self) -> Option<StepIndex> {
         self.run.events.iter().find_map(|event| match *event {
             Event::Paused(index) => Some(index),
             _ => None,
         })
     }
 
-    /// For example, `A` or `worker 1`.
-    pub(super) fn actor(&self, step: usize) -> String {
-        match self[step].slot {
-            slot @ ..WORKER => letter(slot).to_owned(),
-            slot => format!("worker {}", slot - WORKER + 1),
-        }
+    pub(super) fn actor(&self, step: StepIndex) -> Slot {
+        self[step].slot
     }
 }

@@ -2,6 +2,8 @@
 
 use serde::Serialize;
 
+use crate::app::{proxy::gate::StepIndex, statement::parsed::Label};
+
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Anomaly {
@@ -45,7 +47,7 @@ pub(crate) enum Anomaly {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) enum Candidate {
     /// To the read with this label.
-    ForUpdate(u32),
+    ForUpdate(Label),
     UniqueIndex {
         table: String,
         columns: Vec<String>,
@@ -59,10 +61,10 @@ pub(crate) struct Explanation {
     pub anomaly: Anomaly,
     pub cause: String,
     pub advice: String,
-    /// The steps whose source lines matter, as indices into the run's steps.
-    pub culprits: Vec<usize>,
+    /// The steps whose source lines matter.
+    pub culprits: Vec<StepIndex>,
     /// Further steps that a reader needs.
-    pub context: Vec<usize>,
+    pub context: Vec<StepIndex>,
     /// In the order in which they are tried.
     pub candidates: Vec<Candidate>,
 }
@@ -85,13 +87,13 @@ impl Explanation {
         }
     }
 
-    pub(super) fn at(mut self, culprits: &[usize]) -> Self {
+    pub(super) fn at(mut self, culprits: &[StepIndex]) -> Self {
         self.culprits = culprits.to_vec();
         self.culprits.dedup();
         self
     }
 
-    pub(super) fn beside(mut self, steps: impl IntoIterator<Item = usize>) -> Self {
+    pub(super) fn beside(mut self, steps: impl IntoIterator<Item = StepIndex>) -> Self {
         self.context.extend(steps);
         self
     }

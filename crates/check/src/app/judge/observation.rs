@@ -16,16 +16,15 @@ use crate::{
         },
         proxy::gate::Step,
         run::{
-            actors::Event,
-            history::{Ending, Run},
-            replay_flag::letter,
+            history::{Ending, Event, Run},
+            ids::{Role, Slot},
         },
         statement::{
             parsed::{Kind, is_redis_read},
             reply::Conflict,
         },
     },
-    engine::{redis_command::KeyId, scheduler::Role},
+    engine::redis_command::KeyId,
 };
 
 /// The signals by which a program crashes: ILL, TRAP, ABRT, BUS, FPE and SEGV. A shell adds 128.
@@ -74,7 +73,7 @@ fn reply(run: &Run, role: Role, ending: &Ending) -> Record {
         None => ending.stdout.clone(),
     };
     fields.insert("body".to_owned(), record::parse(body.trim()));
-    Record::new(Source::Reply, letter(role), fields)
+    Record::new(Source::Reply, role.letter(), fields)
 }
 
 fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledError> {
@@ -98,8 +97,8 @@ fn has_timed_out(run: &Run, role: Role, ending: &Ending) -> bool {
         it.reply.conflict() == Some(Conflict::LockTimeout) && !it.statement.has("nowait")
     };
     let was_delayed = run.events.iter().any(|event| match *event {
-        Event::Waited(index) | Event::Paused(index) => run.steps[index].slot == role,
-        Event::Polled(slot) | Event::Stalled(slot) => slot == role,
+        Event::Waited(index) | Event::Paused(index) => run.steps[index].role() == role,
+        Event::Polled(slot) | Event::Stalled(slot) => slot.role() == role,
         _ => false,
     });
     let last_response =
@@ -115,7 +114,7 @@ fn has_timed_out(run: &Run, role: Role, ending: &Ending) -> bool {
     run.steps_of(role).any(is_timeout)
         || was_delayed
             && !has_conflict
-            && [&*ending.stderr, &run.logs[role], &short_response].into_iter().any(says_so)
+            && [&*ending.stderr, run.log(role), &short_response].into_iter().any(says_so)
 }
 
 /// Whether a try-lock said that another actor has the lock.
@@ -146,7 +145,7 @@ fn has_skipped(steps: &[&Step]) -> bool {
 
 /// The Redis keys that operations overwrite, or read and then change. Locks are not among them.
 pub(crate) fn cache_keys(run: &Run) -> BTreeSet<KeyId> {
-    let mut read: BTreeSet<(usize, KeyId)> = BTreeSet::new();
+    let mut read: BTreeSet<(Slot, KeyId)> = BTreeSet::new();
     let mut keys = BTreeSet::new();
     let mut locks = BTreeSet::new();
     for (_, step) in run.performed() {
@@ -168,7 +167,7 @@ pub(crate) fn cache_keys(run: &Run) -> BTreeSet<KeyId> {
 
 /// Whether one of these keys is a lock that two actors tried to take.
 pub(crate) fn has_shared_lease(run: &Run, expired: &BTreeSet<Vec<u8>>) -> bool {
-    let mut takers: BTreeMap<&Vec<u8>, BTreeSet<usize>> = BTreeMap::new();
+    let mut takers: BTreeMap<&Vec<u8>, BTreeSet<Slot>> = BTreeMap::new();
     for step in
         run.steps.iter().filter(|it| it.statement.is_redis_claim() || it.statement.is_script())
     {

@@ -11,9 +11,10 @@ use crate::{
             pattern::Sample,
             record::{Record, Source},
         },
+        run::ids::Role,
         testbed::database::table::Row,
     },
-    engine::{redis_command::KeyId, scheduler::Role},
+    engine::redis_command::KeyId,
 };
 
 /// The rows that a query of `--invariant` returned.

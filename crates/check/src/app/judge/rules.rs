@@ -7,22 +7,18 @@ use std::collections::BTreeSet;
 
 use serde_json::Value;
 
-use crate::{
-    app::{
-        judge::{
-            comparison::{
-                difference::{Cell, Difference, DifferenceKind},
-                pattern::{Pattern, Sample},
-                record::{Effect, Record, Source, text},
-                shape,
-            },
-            outcome::{Outcome, UnhandledError},
-            verdict::Verdict,
+use crate::app::{
+    judge::{
+        comparison::{
+            difference::{Cell, Difference, DifferenceKind},
+            pattern::{Pattern, Sample},
+            record::{Effect, Record, Source, text},
+            shape,
         },
-        run::replay_flag::{A, B, WORKER, letter},
-        search::explorer::Plan,
+        outcome::{Outcome, UnhandledError},
+        verdict::Verdict,
     },
-    engine::scheduler::Role,
+    run::{ids::Role, plan::Plan},
 };
 
 /// Further runs of one order teach little.
@@ -43,7 +39,7 @@ impl Reference {
 
     /// Whether both operations run.
     pub(crate) fn is_complete(&self) -> bool {
-        [A, B].iter().all(|role| self.plan.order.contains(role))
+        [Role::A, Role::B].iter().all(|role| self.plan.order.contains(role))
     }
 }
 
@@ -215,7 +211,7 @@ impl Judge {
 
     fn wrong_reply(&self, outcome: &Outcome, matching: &[&Reference]) -> Option<Harm> {
         let is_of = |reply: &Record, roles: &BTreeSet<Role>| {
-            roles.iter().any(|it| letter(*it) == reply.name)
+            roles.iter().any(|it| it.letter() == reply.name)
         };
         let mut replies = outcome.records.iter().filter(|it| it.source == Source::Reply);
         // Code that sees a conflict may say so, in words that no serial run needs.
@@ -238,8 +234,11 @@ impl Judge {
     /// Judges an operation that ran twice, against the runs of A alone. After a fault, no code can
     /// prevent both the loss and the repetition of a call without an idempotency key.
     pub(crate) fn judge_retry(&self, outcome: &Outcome, has_fault: bool) -> Option<Harm> {
-        let once =
-            || self.references.iter().filter(|it| it.plan.order.contains(&A) && !it.is_complete());
+        let once = || {
+            self.references
+                .iter()
+                .filter(|it| it.plan.order.contains(&Role::A) && !it.is_complete())
+        };
         if once().any(|it| it.pattern.matches(outcome.sample(), false)) {
             return None;
         }
@@ -258,11 +257,13 @@ impl Judge {
     /// The seeded values that the two serial orders leave different, although all operations succeed.
     pub(crate) fn order_dependence(&self) -> Option<Harm> {
         let first = |role: Role| {
-            let starts =
-                |it: &&Reference| it.plan.order.iter().find(|it| **it != WORKER) == Some(&role);
+            let starts = |it: &&Reference| {
+                it.plan.order.iter().find(|it| **it != Role::Worker) == Some(&role)
+            };
             self.references.iter().filter(|it| it.succeeded().len() == 2).find(starts)
         };
-        let (one, other) = first(A).zip(first(B)).filter(|_| !self.depends_on_chance())?;
+        let (one, other) =
+            first(Role::A).zip(first(Role::B)).filter(|_| !self.depends_on_chance())?;
         let run = &other.samples[0];
         let updates: Vec<&Record> = one.samples[0]
             .effects()

@@ -28,7 +28,7 @@ use crate::{
         proxy::stub::StubReply,
         statement::dialect::Dialect,
     },
-    engine::resp::shorten,
+    engine::text::shorten,
 };
 
 pub(super) const NAME: &str = "locklab.toml";

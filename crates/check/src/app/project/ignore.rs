@@ -4,11 +4,11 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use crate::{
     app::testbed::database::table::{self, Table},
-    engine::inconclusive::{Measured, inconclusive},
+    engine::{
+        inconclusive::{Measured, inconclusive},
+        text::list,
+    },
 };
-
-/// The most names of a list that are displayed.
-const LISTED_MAX: usize = 12;
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Ignored {
@@ -60,11 +60,4 @@ impl Ignored {
         }
         Ok(())
     }
-}
-
-/// Joins the first few items, and counts the others.
-pub(crate) fn list(mut items: Vec<String>) -> String {
-    let more = items.len().saturating_sub(LISTED_MAX);
-    items.truncate(LISTED_MAX);
-    items.join(", ") + &if more > 0 { format!(" and {more} more") } else { String::new() }
 }

@@ -4,18 +4,23 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     mem,
     net::SocketAddr,
+    ops::{Index, IndexMut},
     sync::Arc,
 };
 
+use enum_map::EnumMap;
 use tokio::{sync::watch, time::Duration};
 
 use crate::{
     app::{
         proxy::idle_log::IdleLog,
-        run::exchange::{Call, Exchange},
+        run::{
+            exchange::{Call, Exchange},
+            ids::{Role, Slot},
+        },
         statement::{
             catalog::Catalog,
-            parsed::{Kind, Statement, is_redis_read},
+            parsed::{Kind, Label, Statement, is_redis_read},
             reply::Reply,
         },
     },
@@ -24,10 +29,6 @@ use crate::{
 
 /// The most statements of one run.
 pub(crate) const STEPS_MAX: usize = 10_000;
-/// Each slot has proxies of its own. The slots of the operations come first, then the workers'.
-pub(crate) const OPERATION_SLOTS: usize = 2;
-pub(crate) const SLOTS: usize = OPERATION_SLOTS + 2;
-
 /// How its server names a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum SessionId {
@@ -62,13 +63,31 @@ pub(crate) const REJECTION: &str = "locklab_source_probe";
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Rewrite {
     /// Adds `FOR UPDATE` to the statement with this label.
-    ForUpdate(u32),
+    ForUpdate(Label),
     Serializable,
+}
+
+/// The place of a step among those of its run, in the order in which they reached the gate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct StepIndex(pub usize);
+
+impl Index<StepIndex> for Vec<Step> {
+    type Output = Step;
+
+    fn index(&self, StepIndex(index): StepIndex) -> &Step {
+        &self[index]
+    }
+}
+
+impl IndexMut<StepIndex> for Vec<Step> {
+    fn index_mut(&mut self, StepIndex(index): StepIndex) -> &mut Step {
+        &mut self[index]
+    }
 }
 
 #[derive(Debug, Clone)]
 pub(crate) struct Step {
-    pub slot: usize,
+    pub slot: Slot,
     pub statement: Statement,
     /// The statements that opened its transaction, if it is the first of it.
     pub preamble: Vec<String>,
@@ -87,6 +106,10 @@ pub(crate) struct Step {
 }
 
 impl Step {
+    pub(crate) fn role(&self) -> Role {
+        self.slot.role()
+    }
+
     /// The first key of each of its Redis commands that may write.
     pub(crate) fn written_keys(&self) -> impl Iterator<Item = KeyId> {
         let writes = self.statement.commands.iter().filter(|(name, _)| !is_redis_read(name));
@@ -130,13 +153,13 @@ pub(crate) struct Client {
 /// What a worker sends without a job.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Polls {
-    pub labels: BTreeSet<u32>,
+    pub labels: BTreeSet<Label>,
     /// Those that look for a job, and found none.
-    pub fetches: BTreeSet<u32>,
+    pub fetches: BTreeSet<Label>,
     /// The hashes of its Redis scripts.
     pub scripts: BTreeSet<String>,
     /// The labels that it repeats.
-    pub periodic: BTreeSet<u32>,
+    pub periodic: BTreeSet<Label>,
     /// The longest time between two repeats.
     pub period: Duration,
 }
@@ -152,7 +175,7 @@ pub(crate) struct Traffic {
     pub run: usize,
     /// Counts how often the applications were stopped.
     pub generation: usize,
-    pub clients: [Client; SLOTS],
+    pub clients: EnumMap<Slot, Client>,
     pub steps: Vec<Step>,
     pub exchanges: Vec<Exchange>,
     pub calls: Vec<Call>,
@@ -161,7 +184,7 @@ pub(crate) struct Traffic {
     pub application_idle: IdleLog,
     pub worker_idle: IdleLog,
     /// The labels that the idle applications repeat. They are never held.
-    pub background: BTreeSet<u32>,
+    pub background: BTreeSet<Label>,
     pub polls: Polls,
     /// Counts the transactions.
     pub transactions: usize,
@@ -180,7 +203,7 @@ pub(crate) type Gate = watch::Sender<Traffic>;
 /// What becomes of a statement at the gate.
 pub(super) enum Admission {
     /// It is held, as the step with this index in this run.
-    Step(usize, usize),
+    Step(usize, StepIndex),
     /// It passes, and is in the idle log.
     Idle,
     Free,
@@ -192,7 +215,7 @@ impl Traffic {
     pub(super) fn admit(&mut self, mut step: Step) -> Admission {
         let label = step.statement.label();
         let client = &self.clients[step.slot];
-        let is_worker = step.slot >= OPERATION_SLOTS;
+        let is_worker = step.slot.is_worker();
         if client.is_preparing {
             return Admission::Free;
         }
@@ -218,7 +241,7 @@ impl Traffic {
             is_worker && (self.polls.labels.contains(&label) || step.statement.is_blocking());
         step.request = self.exchanges.iter().rposition(|it| it.slot == step.slot);
         self.steps.push(step);
-        Admission::Step(self.run, self.steps.len() - 1)
+        Admission::Step(self.run, StepIndex(self.steps.len() - 1))
     }
 
     /// Whether an application's statement looks for a job that is meant for the workers.
@@ -235,14 +258,14 @@ impl Traffic {
             || is_background && statement.kind != Kind::End && self.polls.fetches.contains(&label)
     }
 
-    pub(super) fn idle_log(&mut self, slot: usize) -> &mut IdleLog {
-        if slot < OPERATION_SLOTS { &mut self.application_idle } else { &mut self.worker_idle }
+    pub(super) fn idle_log(&mut self, slot: Slot) -> &mut IdleLog {
+        if slot.is_operation() { &mut self.application_idle } else { &mut self.worker_idle }
     }
 
     /// Releases whatever is held, and returns the steps of the run.
     pub(crate) fn end_run(&mut self) -> Vec<Step> {
         self.run += 1;
-        self.clients.iter_mut().for_each(|client| client.is_scheduled = false);
+        self.clients.values_mut().for_each(|client| client.is_scheduled = false);
         mem::take(&mut self.steps)
     }
 }

@@ -20,9 +20,9 @@ use crate::{
             gate::{Gate, STEPS_MAX},
             session::Session,
         },
-        run::exchange::Exchange,
+        run::{exchange::Exchange, ids::Slot},
     },
-    engine::resp::{Closed, shorten},
+    engine::{resp::Closed, text::shorten},
 };
 
 /// How much of a response is kept. An error page with a stack trace is long.
@@ -64,7 +64,7 @@ fn replace_address(headers: &mut HeaderMap, name: HeaderName, old: SocketAddr, n
 /// Sends a request to the application of a slot. The response is recorded as its body is read.
 pub(crate) async fn send<B>(
     gate: Gate,
-    slot: usize,
+    slot: Slot,
     app: SocketAddr,
     mut request: Request<B>,
 ) -> io::Result<Response<impl Body<Data = Bytes, Error = hyper::Error>>>
@@ -101,7 +101,7 @@ where
     Ok(response.map(|body| body.map_frame(keep)))
 }
 
-fn cookie_header(gate: &Gate, slot: usize) -> Option<HeaderValue> {
+fn cookie_header(gate: &Gate, slot: Slot) -> Option<HeaderValue> {
     let traffic = gate.borrow();
     let cookies = traffic.clients[slot].cookies.iter().map(|(name, it)| format!("{name}={it}"));
     let text = cookies.collect::<Vec<_>>().join("; ");
@@ -111,14 +111,14 @@ fn cookie_header(gate: &Gate, slot: usize) -> Option<HeaderValue> {
 /// Where a response is recorded.
 struct Record {
     gate: Gate,
-    slot: usize,
+    slot: Slot,
     run: usize,
     /// `None` for a request of `prepare`.
     index: Option<usize>,
 }
 
 impl Record {
-    fn begin(gate: Gate, slot: usize, request: String) -> Self {
+    fn begin(gate: Gate, slot: Slot, request: String) -> Self {
         let mut index = None;
         gate.send_modify(|it| {
             if !it.clients[slot].is_preparing && it.exchanges.len() < STEPS_MAX {

@@ -4,7 +4,13 @@ use std::collections::BTreeMap;
 
 use tokio::time::{Duration, Instant};
 
-use crate::app::statement::{parsed::Statement, reply::Reply};
+use crate::app::{
+    run::ids::Slot,
+    statement::{
+        parsed::{Label, Statement},
+        reply::Reply,
+    },
+};
 
 /// The most different statements that are remembered.
 const STATEMENTS_MAX: usize = 1_000;
@@ -19,7 +25,7 @@ pub(crate) struct IdleStatement {
     /// The longest time in which one process sent it twice.
     pub period: Option<Duration>,
     /// When each slot last sent it.
-    pub sent_at: BTreeMap<usize, Instant>,
+    pub sent_at: BTreeMap<Slot, Instant>,
     pub has_been_empty: bool,
     /// How often it has found or changed something.
     pub results: usize,
@@ -38,10 +44,10 @@ impl IdleStatement {
 
 /// By label.
 #[derive(Debug, Clone, Default)]
-pub(crate) struct IdleLog(pub BTreeMap<u32, IdleStatement>);
+pub(crate) struct IdleLog(pub BTreeMap<Label, IdleStatement>);
 
 impl IdleLog {
-    pub(crate) fn record(&mut self, slot: usize, statement: &Statement) {
+    pub(crate) fn record(&mut self, slot: Slot, statement: &Statement) {
         if self.0.len() >= STATEMENTS_MAX && !self.0.contains_key(&statement.label()) {
             return;
         }
@@ -59,7 +65,7 @@ impl IdleLog {
         entry.period = entry.period.max(entry.sent_at.insert(slot, now).map(|at| now - at));
     }
 
-    pub(crate) fn record_reply(&mut self, label: u32, reply: &Reply) {
+    pub(crate) fn record_reply(&mut self, label: Label, reply: &Reply) {
         if let Some(entry) = self.0.get_mut(&label).filter(|_| !reply.is_error()) {
             entry.has_been_empty |= reply.is_empty();
             entry.results += usize::from(!reply.is_empty());

@@ -5,11 +5,13 @@ use std::{mem, net::SocketAddr, sync::Arc};
 use crate::{
     app::{
         proxy::gate::{
-            Admission, Gate, Rewrite, STEPS_MAX, SessionId, Stage, Step, Tampering, Traffic,
+            Admission, Gate, Rewrite, STEPS_MAX, SessionId, Stage, Step, StepIndex, Tampering,
+            Traffic,
         },
+        run::ids::Slot,
         statement::{
             dialect::Dialect,
-            parsed::{Interior, Kind, Query, Statement},
+            parsed::{Interior, Kind, Label, Query, Statement},
             reply::Reply,
             sql_text::Sql,
         },
@@ -22,7 +24,7 @@ const PREAMBLE_MAX: usize = 3;
 pub(crate) struct Session {
     pub gate: Gate,
     /// `None` for the setup.
-    pub slot: Option<usize>,
+    pub slot: Option<Slot>,
     /// The Redis database that it has selected.
     pub database: u8,
     id: Option<SessionId>,
@@ -33,13 +35,13 @@ pub(crate) struct Session {
     is_blocked: bool,
     preamble: Vec<String>,
     /// The run and the index of the step in progress.
-    step: Option<(usize, usize)>,
+    step: Option<(usize, StepIndex)>,
     /// The label of the statement in progress, if that is in the idle log.
-    idle_label: Option<u32>,
+    idle_label: Option<Label>,
 }
 
 impl Session {
-    pub(crate) fn open(gate: Gate, slot: Option<usize>) -> Self {
+    pub(crate) fn open(gate: Gate, slot: Option<Slot>) -> Self {
         if let Some(slot) = slot {
             gate.send_modify(|it| {
                 it.clients[slot].connections += 1;

@@ -13,7 +13,7 @@ use crate::{
         run::exchange::{Call, Channel},
         statement::{parsed::Statement, reply::Reply},
     },
-    engine::resp::{Closed, shorten},
+    engine::{resp::Closed, text::shorten},
 };
 
 /// The name of every email, as `--ignore` takes it.

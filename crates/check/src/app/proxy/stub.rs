@@ -22,7 +22,7 @@ use crate::{
         run::exchange::{Call, Channel},
         statement::{parsed::Statement, reply::Reply},
     },
-    engine::resp::{Closed, shorten},
+    engine::{resp::Closed, text::shorten},
 };
 
 const BODY_MAX: usize = 1 << 20;

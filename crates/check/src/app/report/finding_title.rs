@@ -12,17 +12,12 @@ use crate::{
             outcome::UnhandledError,
             verdict::{Severity, Verdict},
         },
-        project::ignore::list,
         report::content::{DifferenceContent, Excerpt},
-        run::{
-            cast::Cast,
-            history::Run,
-            replay_flag::{A, B, FaultKind, letter},
-        },
+        run::{cast::Cast, history::Run, ids::Role, plan::FaultKind},
         search::findings::Finding,
         testbed::database::{login::Login, table},
     },
-    engine::{resp::shorten, scheduler::Role},
+    engine::text::{list, shorten},
 };
 use locklab_report::counted;
 
@@ -137,9 +132,9 @@ pub(super) fn title(
 ) -> String {
     let Finding { harm, run, severity, .. } = finding;
     let first = differences.first().map(|it| it.text.clone());
-    let failed = [A, B].into_iter().find(|it| !run.outcome.succeeded.contains(it));
-    let name = |role: Option<Role>| role.map(|it| cast.title(it)).unwrap_or_default();
-    let refused = [A, B].into_iter().find(|it| !harm.serial_successes.contains(it));
+    let failed = Role::OPERATIONS.into_iter().find(|it| !run.outcome.succeeded.contains(it));
+    let name = |role: Option<Role>| role.map(|it| cast.title(it.slot())).unwrap_or_default();
+    let refused = Role::OPERATIONS.into_iter().find(|it| !harm.serial_successes.contains(it));
     let both = format!("both succeeded, but one after the other, {} is refused", name(refused));
     let (label, text) = match harm.verdict {
         Verdict::Race | Verdict::LeaseExpired => {
@@ -226,7 +221,7 @@ pub(super) fn evidence(run: &Run, cast: &Cast<'_>, login: &Login) -> Vec<Excerpt
         .filter(|(role, it)| !it.has_succeeded || run.outcome.errors.contains_key(role))
     {
         let exchange = run.exchanges_of(*role).rfind(|it| it.status.is_none_or(|it| it >= 400));
-        let log = if run.outcome.errors.contains_key(role) { &*run.logs[*role] } else { "" };
+        let log = if run.outcome.errors.contains_key(role) { run.log(*role) } else { "" };
         let texts = if exchange.is_some() { [log, ""] } else { [&*ending.stdout, &ending.stderr] };
         let mut lines: Vec<String> = texts
             .into_iter()
@@ -237,7 +232,8 @@ pub(super) fn evidence(run: &Run, cast: &Cast<'_>, login: &Login) -> Vec<Excerpt
         lines.drain(..lines.len().saturating_sub(OUTPUT_LINES_MAX));
         lines.extend(exchange.map(|it| it.describe()));
         if !lines.is_empty() {
-            excerpts.push(Excerpt { title: format!("Output of {}", cast.title(*role)), lines });
+            excerpts
+                .push(Excerpt { title: format!("Output of {}", cast.title(role.slot())), lines });
         }
     }
     excerpts
@@ -249,7 +245,7 @@ pub(super) fn successes(run: &Run) -> String {
     let text = |role: &Role| {
         format!(
             "{} {}",
-            letter(*role),
+            role.letter(),
             if run.outcome.succeeded.contains(role) { "succeeds" } else { "fails" }
         )
     };

@@ -6,12 +6,10 @@ use serde_json::json;
 use crate::app::{
     judge::verdict::{Severity, Verdict},
     project::settings::Project,
-    proxy::gate::OPERATION_SLOTS,
     report::{
         content::{Conclusion, Content, Fact, FindingContent, FixStatus, Line},
         finding_title,
     },
-    run::replay_flag::letter,
     search::{findings::Finding, pairs::Check},
 };
 use locklab_report::{Part, counted};
@@ -127,7 +125,7 @@ fn failure(finding: &Finding, content: &FindingContent) -> Part {
         let rows = excerpt.lines.iter().map(|row| vec![excerpt.title.clone(), row.clone()]);
         part.table("Rows that violate the invariant", &["query", "row"], rows.collect());
     }
-    let succeeded: Vec<&str> = run.outcome.succeeded.iter().map(|it| letter(*it)).collect();
+    let succeeded: Vec<&str> = run.outcome.succeeded.iter().map(|it| it.letter()).collect();
     part.evidence
         .push(json!({ "verdict": content.id, "replay": content.replay, "succeeded": succeeded }));
     part
@@ -142,7 +140,7 @@ fn cells(line: &Line, content: &FindingContent) -> Vec<String> {
     text.extend(line.result.iter().map(|it| format!(" -> {it}")));
     match line.actor {
         0 => vec![text, String::new()],
-        1..OPERATION_SLOTS => vec![String::new(), text],
+        1 => vec![String::new(), text],
         worker => vec![String::new(), format!("{}: {text}", content.actors[worker])],
     }
 }

@@ -2,17 +2,20 @@
 
 use std::collections::BTreeSet;
 
-use crate::app::{
-    judge::comparison::pattern::Uncompared,
-    project::{ignore::list, settings::Project},
-    report::{
-        content::{Fact, REFUSED},
-        finding_title,
+use crate::{
+    app::{
+        judge::comparison::pattern::Uncompared,
+        project::settings::Project,
+        report::{
+            content::{Fact, REFUSED},
+            finding_title,
+        },
+        run::ids::Role,
+        search::{explorer::Shard, findings::PairResult, pairs::Check},
+        statement::{parsed::Kind, reply::Reply},
+        testbed::{commands::refusals, database::table, isolation},
     },
-    run::replay_flag::{A, B},
-    search::{explorer::Shard, findings::PairResult, pairs::Check},
-    statement::{parsed::Kind, reply::Reply},
-    testbed::{commands::refusals, database::table, isolation},
+    engine::text::list,
 };
 use locklab_report::counted;
 
@@ -81,11 +84,15 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
     let mut add = |name, is_notable, text: Option<String>| {
         facts.extend(text.filter(|it| !it.is_empty()).map(|text| Fact { name, text, is_notable }));
     };
-    let steps = || check.pairs.iter().flat_map(|it| it.baseline.serial[A].steps_of(A));
+    let steps =
+        || check.pairs.iter().flat_map(|it| it.baseline.starting_with(Role::A).steps_of(Role::A));
     if let Some(pair) = check.pairs.first().filter(|_| project.operations.len() == 1) {
         let count = |is_counted: fn(Kind) -> bool| {
-            pair.baseline.serial[A].steps_of(A).filter(|it| is_counted(it.statement.kind)).count()
-                as u64
+            pair.baseline
+                .starting_with(Role::A)
+                .steps_of(Role::A)
+                .filter(|it| is_counted(it.statement.kind))
+                .count() as u64
         };
         let text = format!(
             "{}, {} and {}",
@@ -162,7 +169,8 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
             "reused from an earlier check, because `setup-inputs` have not changed".to_owned()
         }),
     );
-    let has_responses = check.pairs.iter().any(|it| !it.baseline.serial[A].exchanges.is_empty());
+    let has_responses =
+        check.pairs.iter().any(|it| !it.baseline.starting_with(Role::A).exchanges.is_empty());
     add("Responses", true, (project.serve.is_some() && !has_responses).then(|| "not seen, so a 500 counts as a refusal. Requests must go to $APP_URL, and work through a relay".to_owned()));
     let background = runner.testbed.gate().borrow().background.len() as u64;
     add(
@@ -257,7 +265,9 @@ fn schedules(check: &Check<'_>) -> String {
 /// Whether both operations of the only pair succeed one after the other, so that a missing check
 /// would not show.
 pub(super) fn lacks_refusal(check: &Check<'_>) -> bool {
-    let succeeds = |pair: &PairResult<'_>| pair.baseline.serial[A].outcome.succeeded.contains(&B);
+    let succeeds = |pair: &PairResult<'_>| {
+        pair.baseline.starting_with(Role::A).outcome.succeeded.contains(&Role::B)
+    };
     check.context.project.invariants.is_empty()
         && check.pairs.len() == 1
         && check.pairs.iter().all(succeeds)

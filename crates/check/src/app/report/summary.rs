@@ -5,16 +5,16 @@ use std::collections::BTreeSet;
 use crate::{
     app::{
         judge::verdict::{Severity, Verdict},
-        project::{ignore::list, settings::Project},
+        project::settings::Project,
         report::{
             advice,
             content::{Conclusion, Content, Counts, FindingContent, PairContent},
             finding_title, scope,
         },
-        run::replay_flag::A,
+        run::ids::Role,
         search::{findings::PairResult, pairs::Check},
     },
-    engine::inconclusive::Inconclusive,
+    engine::{inconclusive::Inconclusive, text::list},
 };
 use locklab_report::counted;
 
@@ -193,7 +193,7 @@ fn pass_line(check: &Check<'_>, findings: &[FindingContent]) -> String {
     if let Some(pair) = pairs.first().filter(|_| check.context.project.operations.len() == 1) {
         line += &format!(
             " One after the other: {}.",
-            finding_title::successes(&pair.baseline.serial[A])
+            finding_title::successes(pair.baseline.starting_with(Role::A))
         );
     }
     if scope::lacks_refusal(check) {

@@ -9,9 +9,11 @@ use crate::{
     app::{
         judge::verdict::{Severity, Verdict},
         report::content::{Conclusion, Content, Excerpt, Fact, FindingContent, Line, REFUSED},
-        statement::sql_text::elide,
     },
-    engine::{flags::shell_words, resp::shorten},
+    engine::{
+        flags::shell_words,
+        text::{elide, shorten},
+    },
 };
 use locklab_report::{Report, counted};
 

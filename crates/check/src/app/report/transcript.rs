@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     judge::comparison::record::{Effect, Source},
-    proxy::gate::{OPERATION_SLOTS, Step, Tampering},
+    proxy::gate::{Step, Tampering},
     report::content::Line,
-    run::{actors::Event, cast::Cast},
+    run::{cast::Cast, history::Event, ids::Slot},
     search::findings::Finding,
     statement::{
         parsed::{Kind, Statement},
@@ -21,7 +21,7 @@ const DECIDING_MAX: usize = 2;
 pub(super) struct Transcript<'a> {
     finding: &'a Finding,
     /// The slots that have a column.
-    slots: Vec<usize>,
+    slots: Vec<Slot>,
     /// The lower-case columns of seeded rows that the run changed, or that differ.
     changed: BTreeSet<String>,
 }
@@ -29,7 +29,7 @@ pub(super) struct Transcript<'a> {
 impl<'a> Transcript<'a> {
     pub(super) fn new(finding: &'a Finding) -> Self {
         let run = &finding.run;
-        let mut slots: BTreeSet<usize> = (0..OPERATION_SLOTS).collect();
+        let mut slots = BTreeSet::from(Slot::OPERATIONS);
         slots.extend(run.performed().map(|(_, step)| step.slot));
         let updates = run
             .outcome
@@ -61,7 +61,7 @@ impl<'a> Transcript<'a> {
         let is_shown = |event: &&Event| match **event {
             Event::Answered(index) | Event::Waited(index) => diagnosis.steps.contains(&index),
             Event::Crashed(_) => true,
-            Event::Ended(slot) => !run.outcome.succeeded.contains(&slot),
+            Event::Ended(slot) => !run.outcome.succeeded.contains(&slot.role()),
             Event::Paused(_) | Event::Polled(_) | Event::Stalled(_) => false,
         };
         let mut lines: Vec<Line> = Vec::new();
@@ -79,7 +79,7 @@ impl<'a> Transcript<'a> {
 
     fn line(&self, event: Event) -> Option<Line> {
         let run = &self.finding.run;
-        let remark = |slot: usize, text: &str| {
+        let remark = |slot: Slot, text: &str| {
             Some(Line {
                 actor: self.column(slot)?,
                 remark: Some(text.to_owned()),
@@ -104,12 +104,14 @@ impl<'a> Transcript<'a> {
             Event::Polled(slot) => remark(slot, "keeps retrying"),
             Event::Stalled(slot) => remark(slot, "waits outside the database"),
             Event::Crashed(slot) => remark(slot, "killed"),
-            Event::Ended(slot) if run.outcome.succeeded.contains(&slot) => remark(slot, "succeeds"),
+            Event::Ended(slot) if run.outcome.succeeded.contains(&slot.role()) => {
+                remark(slot, "succeeds")
+            }
             Event::Ended(slot) => remark(slot, "fails"),
         }
     }
 
-    fn column(&self, slot: usize) -> Option<usize> {
+    fn column(&self, slot: Slot) -> Option<usize> {
         self.slots.iter().position(|it| *it == slot)
     }
 

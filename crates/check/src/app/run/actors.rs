@@ -5,6 +5,7 @@ mod worker;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use enum_map::EnumMap;
 use tokio::{
     sync::watch,
     time::{self, Duration, Instant},
@@ -12,16 +13,17 @@ use tokio::{
 
 use self::execution::Execution;
 use crate::{
-    app::run::timing::Timing,
     app::{
         judge::comparison::clock::{self, Clock},
-        proxy::gate::{OPERATION_SLOTS, SLOTS, Stage, Step, Tampering, Traffic},
+        proxy::gate::{Stage, Step, StepIndex, Tampering, Traffic},
         run::{
-            cast::{self, Cast},
-            replay_flag::{A, B, Fault, FaultKind},
+            cast::Cast,
+            history::Event,
+            ids::{Position, Role, Slot},
+            plan::{Fault, FaultKind, Plan},
+            timing::Timing,
         },
-        search::explorer::Plan,
-        statement::parsed::Kind,
+        statement::parsed::{Kind, Label},
         testbed::{commands::Identity, lifecycle::Testbed},
     },
     engine::{
@@ -29,7 +31,7 @@ use crate::{
         inconclusive::{Inconclusive, Measured},
         process_group::Process,
         redis_command::KeyId,
-        scheduler::{Actor, Role, State, System},
+        scheduler::{Actor, State, System},
     },
 };
 
@@ -72,23 +74,10 @@ pub(crate) struct Conditions {
     pub lasting_keys: BTreeSet<KeyId>,
 }
 
-/// What happened in a run. Each has the index of a step, or else a slot.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Event {
-    Answered(usize),
-    /// The server reported that the step waits for a lock.
-    Waited(usize),
-    Paused(usize),
-    Polled(usize),
-    Stalled(usize),
-    Crashed(usize),
-    Ended(usize),
-}
-
 /// A step that the scheduler chose to perform.
 pub(crate) struct Performed {
-    pub index: usize,
-    pub position: usize,
+    pub index: StepIndex,
+    pub position: Position,
     /// Whether every other actor had ended, or waited for a lock.
     pub is_uncontended: bool,
 }
@@ -106,24 +95,25 @@ pub(crate) struct Actors<'a, 'b> {
     cast: &'a Cast<'a>,
     plan: &'a Plan,
     conditions: &'a Conditions,
-    identities: &'a [Identity],
+    identities: &'a BTreeMap<Role, Identity>,
     traffic: watch::Receiver<Traffic>,
     deadline: Instant,
     /// The step that [`System::state`] has just returned, and its slot.
-    ready: Option<(usize, usize)>,
+    ready: Option<(Slot, StepIndex)>,
     /// The steps that were sent, and have no answer yet.
-    in_flight: Vec<usize>,
+    in_flight: Vec<StepIndex>,
     /// How often each slot has sent each statement since all last waited.
-    repeats: [BTreeMap<u32, usize>; SLOTS],
+    repeats: EnumMap<Slot, BTreeMap<Label, usize>>,
     /// Counts the steps that may give a worker something to do.
     progress: usize,
     /// For each worker, the value of `progress` at which it was found idle.
-    idle_at: [Option<usize>; SLOTS],
+    idle_at: EnumMap<Slot, Option<usize>>,
     /// When everything seemed done, in a watched run.
     watched_since: Option<Instant>,
-    pub operations: [OperationState; OPERATION_SLOTS],
+    /// A worker's entry stays empty.
+    pub operations: EnumMap<Slot, OperationState>,
     /// The applications that have exited on their own, each with its slot.
-    pub exited: Vec<(usize, Process)>,
+    pub exited: Vec<(Slot, Process)>,
     pub events: Vec<Event>,
     pub performed: Vec<Performed>,
     pub longest_sleep: Duration,
@@ -136,11 +126,12 @@ impl<'a, 'b> Actors<'a, 'b> {
         cast: &'a Cast<'a>,
         plan: &'a Plan,
         conditions: &'a Conditions,
-        identities: &'a [Identity],
+        identities: &'a BTreeMap<Role, Identity>,
     ) -> Measured<Self> {
         testbed.gate().send_modify(|it| {
-            let workers = &mut it.clients[OPERATION_SLOTS..];
-            workers.iter_mut().for_each(|worker| worker.is_scheduled = cast.has_workers());
+            Slot::WORKERS
+                .into_iter()
+                .for_each(|slot| it.clients[slot].is_scheduled = cast.has_workers);
         });
         let watch = if conditions.is_watched { WATCH } else { Duration::ZERO };
         let mut actors = Self {
@@ -156,7 +147,7 @@ impl<'a, 'b> Actors<'a, 'b> {
             in_flight: Vec::new(),
             repeats: Default::default(),
             progress: 0,
-            idle_at: [Some(0); SLOTS],
+            idle_at: EnumMap::from_fn(|_| Some(0)),
             watched_since: None,
             operations: Default::default(),
             exited: Vec::new(),
@@ -167,27 +158,27 @@ impl<'a, 'b> Actors<'a, 'b> {
         // Otherwise the second program would boot while the first holds a lease.
         let boots = !plan.pauses.is_empty() && actors.testbed.commands.project.serve.is_none();
         if boots || conditions.pace == Pace::BackToBack {
-            let mut operations = plan.order.iter().filter(|role| **role < OPERATION_SLOTS);
-            operations.try_for_each(|slot| actors.launch(*slot))?;
+            let mut operations = plan.slots().filter(|slot| slot.is_operation());
+            operations.try_for_each(|slot| actors.launch(slot))?;
         }
         Ok(actors)
     }
 
-    fn launch(&mut self, slot: usize) -> Measured<()> {
-        let Some(operation) = self.cast.actors[slot].operation else { return Ok(()) };
+    fn launch(&mut self, slot: Slot) -> Measured<()> {
+        let operation = self.cast.operation(slot.role());
         self.testbed.gate().send_modify(|it| it.clients[slot].is_scheduled = true);
         let Testbed { commands, addresses, .. } = &*self.testbed;
-        let identity = &self.identities[slot];
+        let identity = &self.identities[&slot.role()];
         let execution =
-            Execution::start(commands, &operation.action, identity, slot, addresses[slot].app)?;
+            Execution::start(commands, &operation.action, identity, slot, addresses[&slot].app)?;
         self.operations[slot].execution = Some(execution);
         Ok(())
     }
 
     /// Whether an operation may take steps: after those before it, or once one of them has paused.
-    async fn may_start(&mut self, slot: usize) -> Measured<bool> {
-        let earlier = self.plan.order.iter().take_while(|role| **role != slot);
-        let earlier: Vec<usize> = earlier.copied().filter(|role| *role < OPERATION_SLOTS).collect();
+    async fn may_start(&mut self, slot: Slot) -> Measured<bool> {
+        let earlier = self.plan.slots().take_while(|other| *other != slot);
+        let earlier: Vec<Slot> = earlier.filter(|other| other.is_operation()).collect();
         let has_paused = self.events.iter().any(|it| matches!(it, Event::Paused(_)));
         if !has_paused && earlier.iter().any(|it| self.operations[*it].ended.is_none()) {
             return Ok(false);
@@ -197,7 +188,8 @@ impl<'a, 'b> Actors<'a, 'b> {
             if self.conditions.pace == Pace::Spaced && !earlier.is_empty() {
                 time::sleep(SPACING).await;
             }
-            if slot == B && self.conditions.fault.is_some_and(|it| it.kind != FaultKind::Rejection)
+            if slot == Slot::B
+                && self.conditions.fault.is_some_and(|it| it.kind != FaultKind::Rejection)
             {
                 self.expire_leases().await?;
             }
@@ -223,7 +215,7 @@ impl<'a, 'b> Actors<'a, 'b> {
             .borrow()
             .steps
             .iter()
-            .filter(|it| it.slot == A)
+            .filter(|it| it.slot == Slot::A)
             .flat_map(Step::written_keys)
             .collect();
         let Some(redis) = &mut self.testbed.redis else { return Ok(()) };
@@ -236,27 +228,26 @@ impl<'a, 'b> Actors<'a, 'b> {
         Ok(())
     }
 
-    fn command(&self, slot: usize) -> Option<&Process> {
-        self.operations.get(slot)?.execution.as_ref()?.process()
+    fn command(&self, slot: Slot) -> Option<&Process> {
+        self.operations[slot].execution.as_ref()?.process()
     }
 
     /// Waits until something changes, or for `timeout`. Fails if the run cannot go on.
-    async fn await_change(&mut self, slot: usize, timeout: Duration) -> Measured<()> {
+    async fn await_change(&mut self, slot: Slot, timeout: Duration) -> Measured<()> {
         time::timeout(timeout, self.traffic.changed()).await.ok();
         let violation = self.traffic.borrow().violation.clone();
-        let mut processes = self.testbed.processes.iter().enumerate();
+        let mut processes = self.testbed.processes.iter();
         let exited = processes.find_map(|(slot, it)| Some((slot, it.as_ref()?.status()?)));
         let is_disturbed = !self.plan.pauses.is_empty() || self.conditions.fault.is_some();
         let (slot, reason) = match (violation, exited) {
             (Some(violation), _) => (slot, violation),
             // Its request fails too, which is judged. It starts again for the next run.
-            (_, Some((slot, _))) if slot < OPERATION_SLOTS && is_disturbed => {
+            (_, Some((slot, _))) if slot.is_operation() && is_disturbed => {
                 self.exited.extend(self.testbed.processes[slot].take().map(|it| (slot, it)));
                 return Ok(());
             }
             (_, Some((slot, status))) => {
-                let name = if slot < OPERATION_SLOTS { "application" } else { "worker" };
-                (slot, format!("the {name} exited during a run ({status})"))
+                (slot, format!("the {} exited during a run ({status})", slot.process_name()))
             }
             _ if Instant::now() < self.deadline => return Ok(()),
             _ => (slot, self.describe_timeout()),
@@ -266,7 +257,7 @@ impl<'a, 'b> Actors<'a, 'b> {
 
     fn describe_timeout(&self) -> String {
         let traffic = self.traffic.borrow();
-        let slots = (0..self.plan.order.len()).map(|position| cast::slot(self.plan, position));
+        let slots = self.plan.slots();
         let busy =
             slots.filter(|slot| self.is_running(*slot) || self.is_busy_worker(*slot)).map(|slot| {
                 let name = self.cast.title(slot);
@@ -285,15 +276,16 @@ impl<'a, 'b> Actors<'a, 'b> {
         )
     }
 
-    fn is_running(&self, slot: usize) -> bool {
-        self.operations.get(slot).is_some_and(|it| it.execution.is_some() && it.ended.is_none())
+    fn is_running(&self, slot: Slot) -> bool {
+        let operation = &self.operations[slot];
+        operation.execution.is_some() && operation.ended.is_none()
     }
 
-    fn is_busy_worker(&self, slot: usize) -> bool {
-        slot >= OPERATION_SLOTS && self.idle_at[slot] != Some(self.progress)
+    fn is_busy_worker(&self, slot: Slot) -> bool {
+        slot.is_worker() && self.idle_at[slot] != Some(self.progress)
     }
 
-    fn is_asleep(&self, slot: usize) -> bool {
+    fn is_asleep(&self, slot: Slot) -> bool {
         self.command(slot).into_iter().chain(&self.testbed.processes[slot]).all(Process::is_asleep)
     }
 
@@ -340,10 +332,11 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     /// Lets an actor see the replies that `settle` has recorded, and returns their steps.
-    fn deliver(&mut self, slot: usize) -> Vec<usize> {
+    fn deliver(&mut self, slot: Slot) -> Vec<StepIndex> {
         let mut delivered = Vec::new();
         self.testbed.gate().send_if_modified(|traffic| {
             for (index, step) in traffic.steps.iter_mut().enumerate() {
+                let index = StepIndex(index);
                 if step.slot == slot
                     && step.stage == Stage::Answered
                     && !self.in_flight.contains(&index)
@@ -357,14 +350,20 @@ impl<'a, 'b> Actors<'a, 'b> {
         delivered
     }
 
-    fn find_step(&self, slot: usize, is_wanted: impl Fn(&Step) -> bool) -> Option<usize> {
-        self.traffic.borrow().steps.iter().position(|it| it.slot == slot && is_wanted(it))
+    fn find_step(&self, slot: Slot, is_wanted: impl Fn(&Step) -> bool) -> Option<StepIndex> {
+        self.traffic
+            .borrow()
+            .steps
+            .iter()
+            .position(|it| it.slot == slot && is_wanted(it))
+            .map(StepIndex)
     }
 
     /// The state of an actor whose next step is held.
-    fn offer(&mut self, slot: usize, index: usize, can_wait: bool) -> State<u32> {
+    fn offer(&mut self, slot: Slot, index: StepIndex, can_wait: bool) -> State<Label> {
         let label = self.traffic.borrow().steps[index].statement.label();
-        let count = |counts: &BTreeMap<u32, usize>| counts.get(&label).copied().unwrap_or_default();
+        let count =
+            |counts: &BTreeMap<Label, usize>| counts.get(&label).copied().unwrap_or_default();
         if can_wait && count(&self.repeats[slot]) >= count(&self.timing.occurrences) + POLLS {
             self.record_once(Event::Polled(slot));
             return State::Waiting;
@@ -373,7 +372,7 @@ impl<'a, 'b> Actors<'a, 'b> {
         State::Ready(label)
     }
 
-    fn send(&mut self, index: usize) {
+    fn send(&mut self, index: StepIndex) {
         self.testbed
             .gate()
             .send_modify(|it| it.steps[index].stage = it.steps[index].stage.max(Stage::Sent));
@@ -382,7 +381,7 @@ impl<'a, 'b> Actors<'a, 'b> {
 
     /// Ends an operation whose command has exited, unless its application may still send a
     /// statement. It has sent none for `quiet`.
-    fn try_end(&mut self, slot: usize, quiet: Duration) -> bool {
+    fn try_end(&mut self, slot: Slot, quiet: Duration) -> bool {
         let execution = self.operations[slot].execution.as_ref();
         let has_exited = execution.is_some_and(|it| it.has_succeeded().is_some());
         let linger = self.timing.linger;
@@ -406,13 +405,13 @@ impl<'a, 'b> Actors<'a, 'b> {
         has_ended
     }
 
-    async fn operation_state(&mut self, slot: usize) -> Measured<State<u32>> {
+    async fn operation_state(&mut self, slot: Slot) -> Measured<State<Label>> {
         if !self.may_start(slot).await? {
             return Ok(State::Waiting);
         }
-        // Only then is there an actor to switch to.
-        let can_wait = self.is_running(cast::other(slot)) && !self.plan.pauses.is_empty()
-            || self.cast.has_workers();
+        // An operation may count as waiting only if another actor can run in the meantime.
+        let can_wait = self.is_running(slot.role().other().slot()) && !self.plan.pauses.is_empty()
+            || self.cast.has_workers;
         let mut quiet_since = Instant::now();
         let mut sleep = Duration::ZERO;
         while self.is_running(slot) {
@@ -453,8 +452,8 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     /// Stops at the very first operation if it may be using the user's real database.
-    async fn require_traffic(&mut self, slot: usize) -> Measured<()> {
-        let is_evidence = |it: &Step| self.cast.has_workers() || it.statement.kind < Kind::Redis;
+    async fn require_traffic(&mut self, slot: Slot) -> Measured<()> {
+        let is_evidence = |it: &Step| self.cast.has_workers || it.statement.kind < Kind::Redis;
         if !self.timing.occurrences.is_empty()
             || self.traffic.borrow().steps.iter().any(|it| !it.is_poll && is_evidence(it))
         {
@@ -476,7 +475,7 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     /// Kills an operation and its application, whose held statements are never sent.
-    async fn crash(&mut self, slot: usize) -> Measured<()> {
+    async fn crash(&mut self, slot: Slot) -> Measured<()> {
         self.operations[slot] =
             OperationState { ended: Some(Instant::now()), ..OperationState::default() };
         self.testbed.processes[slot] = None;
@@ -495,7 +494,8 @@ impl<'a, 'b> Actors<'a, 'b> {
 }
 
 impl System for Actors<'_, '_> {
-    type Label = u32;
+    type Label = Label;
+    type Role = Role;
     type Action = FaultKind;
     type Error = Inconclusive;
 
@@ -503,10 +503,10 @@ impl System for Actors<'_, '_> {
         self.plan.order[actor]
     }
 
-    async fn state(&mut self, actor: Actor) -> Measured<State<u32>> {
-        let slot = cast::slot(self.plan, actor);
+    async fn state(&mut self, actor: Actor) -> Measured<State<Label>> {
+        let slot = self.plan.slot(Position(actor));
         self.ready = None;
-        if slot < OPERATION_SLOTS {
+        if slot.is_operation() {
             self.operation_state(slot).await
         } else {
             self.worker_state(slot).await
@@ -517,23 +517,20 @@ impl System for Actors<'_, '_> {
         self.events.extend(self.ready.map(|(_, index)| Event::Paused(index)));
     }
 
-    async fn perform(&mut self, position: Actor) -> Measured<()> {
+    async fn perform(&mut self, actor: Actor) -> Measured<()> {
         let Some((slot, index)) = self.ready.take() else { return Ok(()) };
-        let is_stuck = |other: usize| {
-            other < OPERATION_SLOTS
+        let is_stuck = |other: Slot| {
+            other.is_operation()
                 && (self.operations[other].ended.is_some()
                     || self.find_step(other, |it| it.stage == Stage::Sent).is_some())
         };
-        let mut others = (0..self.plan.order.len()).filter(|other| *other != position);
-        let is_uncontended = others.all(|other| is_stuck(cast::slot(self.plan, other)));
-        self.performed.push(Performed { index, position, is_uncontended });
+        let is_uncontended = self.plan.slots().filter(|other| *other != slot).all(is_stuck);
+        self.performed.push(Performed { index, position: Position(actor), is_uncontended });
         self.progress += 1;
         *self.repeats[slot]
             .entry(self.traffic.borrow().steps[index].statement.label())
             .or_default() += 1;
-        if let Some(operation) = self.operations.get_mut(slot) {
-            operation.is_stalled = false;
-        }
+        self.operations[slot].is_stalled = false;
         self.send(index);
         self.settle().await
     }
@@ -556,10 +553,11 @@ impl System for Actors<'_, '_> {
         // If several poll, they take turns.
         let last = self.performed.last().map(|it| it.position);
         let mut actors = actors.to_vec();
-        actors.sort_by_key(|actor| Some(*actor) == last);
-        let slots: Vec<usize> = actors.iter().map(|actor| cast::slot(self.plan, *actor)).collect();
+        actors.sort_by_key(|actor| Some(Position(*actor)) == last);
+        let slots: Vec<Slot> =
+            actors.iter().map(|actor| self.plan.slot(Position(*actor))).collect();
         loop {
-            if slots.iter().all(|slot| *slot >= OPERATION_SLOTS && !self.is_busy_worker(*slot)) {
+            if slots.iter().all(|slot| slot.is_worker() && !self.is_busy_worker(*slot)) {
                 let since = *self.watched_since.get_or_insert_with(Instant::now);
                 if !self.conditions.is_watched || since.elapsed() >= WATCH {
                     return Ok(None);

@@ -4,8 +4,11 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        project::ignore::Ignored, proxy::idle_log::IdleStatement, run::history::Run,
-        statement::parsed::Kind, testbed::lifecycle::Testbed,
+        project::ignore::Ignored,
+        proxy::idle_log::IdleStatement,
+        run::history::Run,
+        statement::parsed::{Kind, Label},
+        testbed::lifecycle::Testbed,
     },
     engine::inconclusive::{Measured, inconclusive},
 };
@@ -17,7 +20,7 @@ pub(crate) struct Background {
     /// Whether the application writes after its response.
     lingers: bool,
     /// The label of its background work, if that is one statement and thus needs no schedule.
-    atomic: Option<u32>,
+    atomic: Option<Label>,
     /// Whether the last check failed for a write that a longer wait might cover.
     pub was_late: bool,
 }
@@ -56,7 +59,7 @@ impl Background {
             }
             let writes = late.iter().filter(|(_, it)| is_compared_write(it, ignored));
             let delays = writes.flat_map(|(_, it)| &it.sent_at).filter_map(|(slot, at)| {
-                Some(at.saturating_duration_since(run.endings.get(slot)?.at?))
+                Some(at.saturating_duration_since(run.endings.get(&slot.role())?.at?))
             });
             delay = delays.max();
         });
@@ -94,7 +97,7 @@ impl Background {
     fn reject_consumer(&self, testbed: &Testbed<'_>) -> Measured<()> {
         let traffic = testbed.gate().borrow();
         let log = &traffic.application_idle.0;
-        let is_poll = |label: &u32| traffic.background.contains(label);
+        let is_poll = |label: &Label| traffic.background.contains(label);
         let has_late_work = self.lingers
             || log.iter().any(|(label, it)| !is_poll(label) && it.has_changed_something());
         let has_found_job = |it: &IdleStatement| {

@@ -2,12 +2,12 @@
 
 use serde_json::Value;
 
-use crate::engine::resp::shorten;
+use crate::{app::run::ids::Slot, engine::text::shorten};
 
 /// A request to the application, and its response.
 #[derive(Debug, Clone)]
 pub(crate) struct Exchange {
-    pub slot: usize,
+    pub slot: Slot,
     /// For example, `POST /orders`.
     pub request: String,
     /// `None` while there is no response.

@@ -4,20 +4,31 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tokio::time::{Duration, Instant};
 
-use crate::{
-    app::{
-        judge::outcome::Outcome,
-        proxy::gate::Step,
-        run::{
-            actors::Event,
-            exchange::Exchange,
-            replay_flag::{Fault, WORKER},
-        },
-        search::explorer::{Pause, Plan, TracedStep},
-        statement::{footprint::Footprint, parsed::Kind, reply::Conflict},
+use crate::app::{
+    judge::outcome::Outcome,
+    proxy::gate::{Step, StepIndex},
+    run::{
+        exchange::Exchange,
+        ids::{Role, Slot},
+        plan::{Fault, Pause, Plan, TracedStep},
     },
-    engine::scheduler::Role,
+    statement::{footprint::Footprint, parsed::Kind, reply::Conflict},
 };
+
+/// What the scheduler saw during a run.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Event {
+    Answered(StepIndex),
+    /// The server reported that the step waits for a lock.
+    Waited(StepIndex),
+    Paused(StepIndex),
+    /// The actor kept repeating a statement, as it does to poll for a lock.
+    Polled(Slot),
+    /// The actor waited for something that no server reports.
+    Stalled(Slot),
+    Crashed(Slot),
+    Ended(Slot),
+}
 
 /// How an operation ended.
 #[derive(Debug, Clone, Default)]
@@ -37,13 +48,13 @@ pub(crate) struct Run {
     pub steps: Vec<Step>,
     pub events: Vec<Event>,
     /// The steps that the scheduler chose, in order, each with its index in `steps`.
-    pub trace: Vec<(TracedStep, usize)>,
+    pub trace: Vec<(TracedStep, StepIndex)>,
     /// How many of its pauses and faults occurred.
     pub reached: usize,
     pub exchanges: Vec<Exchange>,
     pub endings: BTreeMap<Role, Ending>,
     /// What each slot's application or worker printed during the run.
-    pub logs: Vec<String>,
+    pub logs: BTreeMap<Slot, String>,
     pub outcome: Outcome,
     pub longest_sleep: Duration,
 }
@@ -73,14 +84,19 @@ impl Run {
         self.performed().find(|(it, _)| it.id == pause).map(|(_, step)| step)
     }
 
-    pub(crate) fn exchanges_of(&self, slot: usize) -> impl DoubleEndedIterator<Item = &Exchange> {
-        self.exchanges.iter().filter(move |it| it.slot == slot)
+    /// What an operation's application printed during the run.
+    pub(crate) fn log(&self, role: Role) -> &str {
+        self.logs.get(&role.slot()).map_or("", String::as_str)
+    }
+
+    pub(crate) fn exchanges_of(&self, role: Role) -> impl DoubleEndedIterator<Item = &Exchange> {
+        self.exchanges.iter().filter(move |it| it.slot.role() == role)
     }
 
     /// The conflicts that the database reported to operations that failed.
     pub(crate) fn conflicts(&self) -> BTreeSet<Conflict> {
         let has_failed =
-            |step: &&Step| self.endings.get(&step.slot).is_some_and(|it| !it.has_succeeded);
+            |step: &&Step| self.endings.get(&step.role()).is_some_and(|it| !it.has_succeeded);
         self.steps.iter().filter(has_failed).filter_map(|step| step.reply.conflict()).collect()
     }
 
@@ -88,12 +104,12 @@ impl Run {
     pub(crate) fn has_job(&self) -> bool {
         let is_work =
             |it: &Step| if it.is_poll { it.has_effect() } else { it.statement.kind != Kind::Redis };
-        self.steps.iter().any(|it| it.slot >= WORKER && is_work(it))
+        self.steps.iter().any(|it| it.slot.is_worker() && is_work(it))
     }
 }
 
 /// The footprint of a step, with what its place in a transaction adds.
-pub(crate) fn footprint(steps: &[Step], index: usize) -> Footprint {
+pub(crate) fn footprint(steps: &[Step], StepIndex(index): StepIndex) -> Footprint {
     let step = &steps[index];
     let mut footprint = step.statement.footprint.clone();
     let is_sibling = |it: &&Step| it.transaction.is_some() && it.transaction == step.transaction;

@@ -1,35 +1,14 @@
-//! The roles and faults of a schedule, and its text for `--replay`.
+//! A schedule as the value of `--replay`.
 
 use std::{fmt, str::FromStr};
 
-use crate::{app::search::explorer::Pause, engine::scheduler::Role};
-
-pub(crate) const A: Role = 0;
-pub(crate) const B: Role = 1;
-/// Both workers have this role, because either may get a job.
-pub(crate) const WORKER: Role = 2;
-const LETTERS: [&str; 3] = ["A", "B", "W"];
-
-pub(crate) fn letter(role: Role) -> &'static str {
-    LETTERS[role]
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::Display, strum::EnumString)]
-#[strum(serialize_all = "kebab-case")]
-pub(crate) enum FaultKind {
-    /// The operation and its application are killed before the step.
-    Crash,
-    /// The step takes effect, but its connection closes before the reply.
-    LostReply,
-    /// The step gets an error, so that the application prints a stack trace.
-    Rejection,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) struct Fault {
-    pub step: Pause,
-    pub kind: FaultKind,
-}
+use crate::app::{
+    run::{
+        ids::Role,
+        plan::{Fault, FaultKind, Pause},
+    },
+    statement::parsed::Label,
+};
 
 /// For example, `A:5e1f09c2.1`, `pay,cancel/BA/W:5e1f09c2.1` or `twice/A:5e1f09c2.1+crash`.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -46,14 +25,14 @@ pub(crate) struct Replay {
 impl fmt::Display for Replay {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text =
-            |it: &Pause| format!("{}:{:08x}.{}", letter(it.actor), it.label, it.occurrence + 1);
+            |it: &Pause| format!("{}:{:08x}.{}", it.actor.letter(), it.label.0, it.occurrence + 1);
         let mut steps: Vec<String> = self.pauses.iter().map(text).collect();
         steps.extend(self.fault.map(|fault| format!("{}+{}", text(&fault.step), fault.kind)));
         let parts = [
             self.operations.as_ref().map(|it| it.join(",")),
             self.is_retry.then(|| "twice".to_owned()),
             (self.first != usual_first(&self.pauses))
-                .then(|| if self.first == A { "AB" } else { "BA" }.to_owned()),
+                .then(|| if self.first == Role::A { "AB" } else { "BA" }.to_owned()),
             (!steps.is_empty()).then(|| steps.join(",")),
         ];
         f.write_str(&parts.into_iter().flatten().collect::<Vec<_>>().join("/"))
@@ -62,7 +41,7 @@ impl fmt::Display for Replay {
 
 /// The operation that pauses first also starts first, unless the text says otherwise.
 fn usual_first(pauses: &[Pause]) -> Role {
-    pauses.first().map(|pause| pause.actor).filter(|role| *role != WORKER).unwrap_or(A)
+    pauses.first().map(|pause| pause.actor).filter(|role| *role != Role::Worker).unwrap_or(Role::A)
 }
 
 impl FromStr for Replay {
@@ -99,7 +78,7 @@ fn parse(text: &str) -> Option<Replay> {
     (is_valid && parts.next().is_none()).then(|| Replay {
         operations: names.map(|(a, b)| [a.to_owned(), b.to_owned()]),
         is_retry,
-        first: first.map_or(usual_first(&pauses), |it| if it == "AB" { A } else { B }),
+        first: first.map_or(usual_first(&pauses), |it| if it == "AB" { Role::A } else { Role::B }),
         pauses,
         fault,
     })
@@ -109,8 +88,8 @@ fn pause(text: &str) -> Option<Pause> {
     let (role, statement) = text.split_once(':')?;
     let (label, number) = statement.split_once('.').filter(|(label, _)| label.len() == 8)?;
     Some(Pause {
-        actor: LETTERS.iter().position(|it| *it == role)?,
-        label: u32::from_str_radix(label, 16).ok()?,
+        actor: role.parse().ok()?,
+        label: Label(u32::from_str_radix(label, 16).ok()?),
         occurrence: number.parse::<usize>().ok()?.checked_sub(1)?,
     })
 }
@@ -122,12 +101,12 @@ mod tests {
     #[test]
     fn a_printed_schedule_is_read_back() {
         for (text, first) in [
-            ("A:0000beef.1", A),
-            ("B:ffffffff.12,A:00000000.1", B),
-            ("pay,cancel/BA/W:0000beef.1", B),
-            ("AB/B:0000beef.1", A),
-            ("twice", A),
-            ("twice,twice/twice/A:0000beef.2+lost-reply", A),
+            ("A:0000beef.1", Role::A),
+            ("B:ffffffff.12,A:00000000.1", Role::B),
+            ("pay,cancel/BA/W:0000beef.1", Role::B),
+            ("AB/B:0000beef.1", Role::A),
+            ("twice", Role::A),
+            ("twice,twice/twice/A:0000beef.2+lost-reply", Role::A),
         ] {
             let replay: Replay = text.parse().unwrap();
             assert_eq!((replay.to_string(), replay.first), (text.to_owned(), first));

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use enum_map::EnumMap;
 use tokio::time::{self, Duration};
 
 use crate::{
@@ -15,16 +16,15 @@ use crate::{
             outcome::{Outcome, Violation},
         },
         project::{ignore::Ignored, settings::Project},
-        proxy::gate::{OPERATION_SLOTS, SLOTS},
         run::{
             actors::{Actors, Conditions, OperationState, Performed, WATCH},
             background_work::Background,
             cast::Cast,
             history::{self, Ending, Run},
-            replay_flag::{A, B, FaultKind},
+            ids::{Role, Slot},
+            plan::{FaultKind, Plan, TracedStep},
             timing::Timing,
         },
-        search::explorer::{Plan, TracedStep},
         statement::parsed::Kind,
         testbed::{commands::Identity, lifecycle::Testbed},
     },
@@ -33,8 +33,8 @@ use crate::{
         inconclusive::{Inconclusive, Measured},
         process_group::Process,
         redis_command::KeyId,
-        resp::shorten,
         scheduler::{self, Change, Deviation, Trace},
+        text::shorten,
     },
 };
 
@@ -90,12 +90,12 @@ impl<'a> Runner<'a> {
         let identities = self.prepare(cast).await?;
         let run = Box::pin(self.perform(cast, plan, conditions, &identities)).await?;
         let has_open_transaction =
-            self.testbed.gate().borrow().clients.iter().any(|it| it.transactions > 0);
-        let has_exited = self.testbed.processes.iter().flatten().any(|it| it.status().is_some());
+            self.testbed.gate().borrow().clients.values().any(|it| it.transactions > 0);
+        let has_exited = self.testbed.processes.values().flatten().any(|it| it.status().is_some());
         if run.trace.is_empty() || has_open_transaction || has_exited {
             self.testbed.stop_all().await?;
         }
-        self.testbed.await_disconnects(&Vec::from_iter(0..OPERATION_SLOTS)).await?;
+        self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
         Ok(run)
     }
 
@@ -127,10 +127,10 @@ impl<'a> Runner<'a> {
         }
         let mut run = performed?;
         let clock = Clock { start, length: clock::unix_now() - start };
-        if conditions.is_watched && !cast.has_workers() && self.project().serve.is_some() {
+        if conditions.is_watched && !cast.has_workers && self.project().serve.is_some() {
             time::sleep(WATCH).await;
         }
-        self.testbed.await_disconnects(&Vec::from_iter(0..OPERATION_SLOTS)).await?;
+        self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
         self.require_same_schema(&run, conditions).await?;
         run.outcome = Box::pin(self.read_outcome(&run, clock)).await?;
         observation::complete(&mut run);
@@ -145,31 +145,32 @@ impl<'a> Runner<'a> {
 
     /// Runs the `prepare` of both operations, also if only one of them runs, so that all runs have
     /// the same rows of theirs.
-    async fn prepare(&mut self, cast: &Cast<'_>) -> Measured<Vec<Identity>> {
-        let mut identities: Vec<Identity> = Vec::new();
-        for (slot, operation) in cast.operations() {
-            let mut at = self.testbed.addresses[slot];
+    async fn prepare(&mut self, cast: &Cast<'_>) -> Measured<BTreeMap<Role, Identity>> {
+        let mut identities: BTreeMap<Role, Identity> = BTreeMap::new();
+        for (role, operation) in cast.operations() {
+            let slot = role.slot();
+            let mut at = self.testbed.addresses[&slot];
             if self.calibration.is_relayed {
-                at.app = self.testbed.relays[slot];
+                at.app = self.testbed.relays[&slot];
             }
-            let mut identity = Identity { at, buyer: cast.actors[slot].buyer, token: None };
-            if slot == B && cast.is_retry {
-                identity.token.clone_from(&identities[A].token);
-                self.testbed
-                    .gate()
-                    .send_modify(|it| it.clients[B].cookies = it.clients[A].cookies.clone());
+            let mut identity = Identity { at, buyer: cast.buyer(role), token: None };
+            if role == Role::B && cast.is_retry {
+                identity.token.clone_from(&identities[&Role::A].token);
+                self.testbed.gate().send_modify(|it| {
+                    it.clients[Slot::B].cookies = it.clients[Slot::A].cookies.clone()
+                });
             } else if let Some(script) = &operation.prepare {
                 self.testbed.gate().send_modify(|it| it.clients[slot].is_preparing = true);
                 let process = self.testbed.commands.spawn_shell(script, &identity)?;
                 identity.token = Some(self.await_token(&process, slot).await?);
                 self.testbed.gate().send_modify(|it| it.clients[slot].is_preparing = false);
             }
-            identities.push(identity);
+            identities.insert(role, identity);
         }
         Ok(identities)
     }
 
-    async fn await_token(&mut self, prepare: &Process, slot: usize) -> Measured<String> {
+    async fn await_token(&mut self, prepare: &Process, slot: Slot) -> Measured<String> {
         let patience = self.project().patience;
         self.testbed.commands.await_exit(prepare, patience).await;
         let reason = match prepare.status() {
@@ -196,10 +197,12 @@ impl<'a> Runner<'a> {
         cast: &Cast<'_>,
         plan: &Plan,
         conditions: &Conditions,
-        identities: &[Identity],
+        identities: &BTreeMap<Role, Identity>,
     ) -> Measured<Run> {
-        let processes = self.testbed.processes.each_ref();
-        let offsets = processes.map(|it| it.as_ref().map_or(0, Process::output_length));
+        let processes = &self.testbed.processes;
+        let offsets = EnumMap::from_fn(|slot: Slot| {
+            processes[slot].as_ref().map_or(0, Process::output_length)
+        });
         let mut schedule = plan.schedule();
         let fault = conditions.fault;
         schedule
@@ -225,18 +228,16 @@ impl<'a> Runner<'a> {
             steps = it.end_run();
         });
         let mut endings = BTreeMap::new();
-        for (role, operation) in
-            operations.iter().enumerate().filter(|(role, _)| plan.order.contains(role))
-        {
-            endings.insert(role, ending(operation).await);
+        for role in Role::OPERATIONS.into_iter().filter(|role| plan.order.contains(role)) {
+            endings.insert(role, ending(&operations[role.slot()]).await);
         }
         if fault.is_some() || exchanges.iter().any(|it| it.status == Some(500) || it.is_dropped) {
             time::sleep(LOG_DELAY).await;
         }
-        let log = |slot: usize| {
+        let log = |slot: Slot| {
             let exited = exited.iter().find(|(it, _)| *it == slot).map(|(_, process)| process);
             let process = exited.or(self.testbed.processes[slot].as_ref());
-            process.map(|it| it.output_since(offsets[slot])).unwrap_or_default()
+            Some((slot, process?.output_since(offsets[slot])))
         };
         let traced = |(Performed { index, position, is_uncontended }, (id, pauses_before))| {
             let footprint = history::footprint(&steps, index);
@@ -251,7 +252,7 @@ impl<'a> Runner<'a> {
             reached: trace.applied,
             exchanges,
             endings,
-            logs: (0..SLOTS).map(log).collect(),
+            logs: Slot::ALL.into_iter().filter_map(log).collect(),
             outcome: Outcome::default(),
             longest_sleep,
         })
@@ -312,9 +313,9 @@ impl<'a> Runner<'a> {
     }
 
     /// Adds the response and the output of an operation in this run to the reason for a failure.
-    pub(crate) async fn explain(&self, reason: &str, run: &Run, slot: usize) -> Inconclusive {
-        let Inconclusive(mut text) = self.testbed.explain(reason, slot, None).await;
-        let ending = run.endings.get(&slot);
+    pub(crate) async fn explain(&self, reason: &str, run: &Run, role: Role) -> Inconclusive {
+        let Inconclusive(mut text) = self.testbed.explain(reason, role.slot(), None).await;
+        let ending = run.endings.get(&role);
         let output = ending
             .map(|it| format!("{}\n{}", it.stdout.trim(), it.stderr.trim()))
             .unwrap_or_default();
@@ -324,7 +325,7 @@ impl<'a> Runner<'a> {
         if !lines.is_empty() {
             text += "\nOutput of the command:";
             lines.iter().rev().for_each(|line| text += &format!("\n  {line}"));
-        } else if let Some(exchange) = run.exchanges_of(slot).next_back() {
+        } else if let Some(exchange) = run.exchanges_of(role).next_back() {
             text += &format!("\n{}", exchange.describe());
         }
         Inconclusive(text)

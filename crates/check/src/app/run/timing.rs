@@ -4,10 +4,12 @@ use std::collections::BTreeMap;
 
 use tokio::time::Duration;
 
+use crate::app::statement::parsed::Label;
+
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Timing {
     /// The most times that one role sends each statement without concurrency, by label.
-    pub occurrences: BTreeMap<u32, usize>,
+    pub occurrences: BTreeMap<Label, usize>,
     /// The longest that an operation sleeps between two statements.
     pub longest_sleep: Duration,
     /// How long the application goes on after its response.

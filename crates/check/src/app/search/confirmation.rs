@@ -5,20 +5,14 @@ use crate::{
         judge::{rules::Harm, verdict::Verdict},
         run::{
             actors::{Conditions, Pace},
-            cast::other,
             history::Run,
-            replay_flag::{A, B},
+            ids::Role,
+            plan::{Pause, Plan},
             runner::Runner,
         },
-        search::{
-            explorer::{Pause, Plan},
-            serial_runs::Baseline,
-        },
+        search::serial_runs::Baseline,
     },
-    engine::{
-        inconclusive::{Measured, inconclusive},
-        scheduler::Role,
-    },
+    engine::inconclusive::{Measured, inconclusive},
 };
 
 /// How often the serial orders are repeated if chance decides their outcomes.
@@ -112,7 +106,7 @@ async fn is_deterministic(
     let is_steady = baseline.is_clock_free
         && !baseline.judge.depends_on_chance()
         && !baseline.order_varies
-        && !baseline.cast.has_workers();
+        && !baseline.cast.has_workers;
     if !is_steady || !matches!(harm.verdict, Verdict::Race | Verdict::Error) {
         return Ok(false);
     }
@@ -133,8 +127,8 @@ async fn repeat_serial_runs(
     is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
 ) -> Measured<()> {
     let mut repeats: Vec<(Plan, Pace)> = Vec::new();
-    let first = nearest.order.first().copied().unwrap_or(A);
-    let [own, mirrored] = [first, other(first)].map(|it| baseline.cast.starting_with(it));
+    let first = nearest.order.first().copied().unwrap_or(Role::A);
+    let [own, mirrored] = [first, first.other()].map(|it| baseline.cast.starting_with(it));
     let is_retry = baseline.cast.is_retry && run.plan.pauses.is_empty();
     if is_retry {
         repeats.push((nearest.clone(), Pace::Usual));
@@ -176,10 +170,10 @@ async fn add_request_orders(
 ) -> Measured<()> {
     if !std::mem::replace(&mut baseline.has_request_orders, true) {
         let mut plans = Vec::new();
-        for first in [A, B] {
-            for pause in request_starts(&baseline.serial[first], first) {
+        for first in Role::OPERATIONS {
+            for pause in request_starts(baseline.starting_with(first), first) {
                 let plan = baseline.cast.starting_with(first).with(pause);
-                let seconds = request_starts(&baseline.serial[other(first)], other(first));
+                let seconds = request_starts(baseline.starting_with(first.other()), first.other());
                 plans.extend(seconds.into_iter().map(|second| plan.with(second)));
                 plans.push(plan);
             }
@@ -237,7 +231,7 @@ async fn shows_again(
     conditions: &Conditions,
     harm: &Harm,
 ) -> Measured<bool> {
-    let conditions = Conditions { is_watched: baseline.cast.has_workers(), ..conditions.clone() };
+    let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
     let replay = runner.run_under(&baseline.cast, &run.plan, &conditions).await?;
     Ok(replay.is_complete() && baseline.harms(&replay).iter().any(|it| harm.recurs_in(it)))
 }

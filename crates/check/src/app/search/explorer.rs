@@ -9,9 +9,12 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::{
-    app::statement::footprint::Footprint,
-    engine::scheduler::{Change, Deviation, Role, Schedule, StepId},
+use crate::app::{
+    run::{
+        ids::{Position, Role},
+        plan::{Pause, Plan, TracedStep},
+    },
+    statement::footprint::Footprint,
 };
 
 const PAUSES_MAX: usize = 2;
@@ -21,57 +24,6 @@ const SCHEDULES_MAX: usize = 10_000;
 const ATTEMPTS_MAX: usize = 3;
 /// After this many runs that missed their pause, the steps are too unstable to try again.
 const MISSES_MAX: usize = 30;
-
-/// An actor pauses before this step, until the others have ended, wait, or pause too.
-pub(crate) type Pause = StepId<u32>;
-
-/// The order in which the actors start, and where they pause.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Plan {
-    /// A role occurs twice if two interchangeable actors have it.
-    pub order: Vec<Role>,
-    pub pauses: Vec<Pause>,
-}
-
-impl Plan {
-    pub(crate) fn serial(order: &[Role]) -> Self {
-        Self { order: order.to_vec(), pauses: Vec::new() }
-    }
-
-    pub(crate) fn with(&self, pause: Pause) -> Self {
-        Self { order: self.order.clone(), pauses: [&self.pauses[..], &[pause]].concat() }
-    }
-
-    /// The plan with only its first `count` pauses.
-    pub(crate) fn prefix(&self, count: usize) -> Self {
-        Self {
-            order: self.order.clone(),
-            pauses: self.pauses.iter().take(count).copied().collect(),
-        }
-    }
-
-    pub(crate) fn schedule<Action>(&self) -> Schedule<u32, Action> {
-        let deviation = |pause: &Pause| Deviation { before: *pause, change: Change::Yield };
-        Schedule {
-            actors: self.order.len(),
-            deviations: self.pauses.iter().map(deviation).collect(),
-        }
-    }
-}
-
-/// A step that a run performed.
-#[derive(Debug, Clone)]
-pub(crate) struct TracedStep {
-    /// The pause that would come right before it.
-    pub id: Pause,
-    /// The position of its actor in [`Plan::order`].
-    pub position: usize,
-    /// How many pauses had occurred.
-    pub pauses_before: usize,
-    pub footprint: Footprint,
-    /// Whether every other actor had ended or waited for a lock, so that a pause would do nothing.
-    pub is_uncontended: bool,
-}
 
 /// How likely a pause is to show a race, the most likely first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -114,7 +66,7 @@ impl Shard {
 
     /// Depends only on the pause, because another machine may discover pauses in another order.
     pub(crate) fn owns(self, pause: Pause) -> bool {
-        let sum = (pause.label as usize).wrapping_add(pause.actor + pause.occurrence);
+        let sum = (pause.label.0 as usize).wrapping_add(pause.actor as usize + pause.occurrence);
         sum % usize::from(self.count) + 1 == usize::from(self.number)
     }
 }
@@ -275,7 +227,7 @@ impl Explorer {
         // Nothing conflicts twice, but a pass still needs a run in which the actors overlap.
         if found.is_empty()
             && let Some((plan, steps)) = self.traces.first()
-            && let Some(last) = steps.iter().rfind(|step| step.position == 0)
+            && let Some(last) = steps.iter().rfind(|step| step.position == Position(0))
         {
             found.push((plan.with(last.id), Rank::Other as usize, 0));
         }
@@ -311,8 +263,8 @@ impl Explorer {
         let mut turn = None;
         let mut has_conflicted = false;
         for (index, step) in steps.iter().enumerate() {
-            let rivals = &rivals[step.position];
-            let rank = histories[step.position].advance(&step.footprint, rivals);
+            let rivals = &rivals[step.position.0];
+            let rank = histories[step.position.0].advance(&step.footprint, rivals);
             let own_turn = Some((step.position, step.pauses_before));
             has_conflicted &= std::mem::replace(&mut turn, own_turn) == own_turn;
             if !step.footprint.conflicts_with(rivals) {

@@ -12,11 +12,7 @@ use crate::{
             verdict::{Severity, Verdict},
         },
         proxy::gate::Rewrite,
-        run::{
-            actors::Conditions,
-            replay_flag::{A, B},
-            runner::Runner,
-        },
+        run::{actors::Conditions, ids::Role, runner::Runner},
         search::{
             explorer::{Depth, Explorer, Shard},
             serial_runs::Baseline,
@@ -126,18 +122,18 @@ async fn search(
     let mut explorer = Explorer::new(project.budget, Shard::WHOLE);
     // The first run after a restart fills caches, and so has steps that no other has.
     if project.serve.is_some() && runner.calibration.restart_reason.is_none() {
-        runner.run(cast, &cast.starting_with(A)).await?;
+        runner.run(cast, &cast.starting_with(Role::A)).await?;
     }
-    for first in [A, B] {
+    for first in Role::OPERATIONS {
         let run = runner.run(cast, &cast.starting_with(first)).await?;
-        if run.outcome.succeeded != baseline.serial[first].outcome.succeeded
+        if run.outcome.succeeded != baseline.starting_with(first).outcome.succeeded
             || !baseline.judge.judge(&run.outcome).is_empty()
         {
             let is_rejected =
                 run.steps.iter().any(|it| it.reply.is_error() && it.reply.conflict().is_none());
             return Ok(if is_rejected { Trial::Inapplicable } else { Trial::ChangesSerialRuns });
         }
-        if first == A || !baseline.is_symmetric {
+        if first == Role::A || !baseline.is_symmetric {
             explorer.branch_from(&run.plan, &run.traced());
         }
         explorer.observe(&run.traced());

@@ -10,12 +10,11 @@ use crate::{
         diagnosis::source_lines::SourceLines,
         judge::verdict::Severity,
         project::settings::Project,
-        proxy::gate::OPERATION_SLOTS,
         run::{
             actors::Conditions,
             background_work::Background,
             cast::Cast,
-            replay_flag::{A, B},
+            ids::{Role, Slot},
             runner::Runner,
         },
         search::{
@@ -24,6 +23,7 @@ use crate::{
             schedules::Search,
             serial_runs::Baseline,
         },
+        statement::parsed::Label,
         testbed::{context::Context, lifecycle::Testbed},
     },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},
@@ -136,18 +136,18 @@ impl<'a> Check<'a> {
         let runner = &mut self.runners[0];
         let tables: Vec<_> =
             runner.testbed.stores.iter().flat_map(|it| it.tables.clone()).collect();
-        let baseline = Baseline::measure(runner, cast.clone()).await;
+        let baseline = Baseline::measure(runner, *cast).await;
         // With a copy, the operation may create the table that is to be ignored.
         if self.context.copy_reason().is_none() {
             runner.ignored.check(&tables)?;
         }
         let mut result = PairResult::new(baseline?);
-        let outcomes = [A, B].map(|first| &result.baseline.serial[first].outcome);
+        let outcomes = Role::OPERATIONS.map(|first| &result.baseline.starting_with(first).outcome);
         let is_observable =
             result.baseline.has_effects() || !self.context.project.invariants.is_empty();
         if outcomes.iter().all(|it| it.succeeded.is_empty()) {
             result.skip = Some(Skip::Refused);
-        } else if !is_observable && outcomes[A].succeeded.len() == 2 {
+        } else if !is_observable && outcomes[0].succeeded.len() == 2 {
             result.skip = Some(Skip::ReadOnly);
         }
         // A retry of symmetric actors has the same schedules as the pair before it.
@@ -203,13 +203,15 @@ impl<'a> Check<'a> {
         if self.context.project.worker.is_some() && !runs().any(|(_, run)| run.has_job()) {
             let reason = "the worker ran no job within 4 s of an operation. Check that it listens to the queue \
                 that the operation uses, that the job has no delay, and that the seed has no job of that kind";
-            return Err(runner.testbed.explain(reason, OPERATION_SLOTS, None).await);
+            return Err(runner.testbed.explain(reason, Slot::Worker1, None).await);
         }
         if self.pairs.iter().all(|it| it.skip.is_some()) {
             let reason = "the command always succeeds and changes no row that is compared, so a race would not \
                 show. Check that it performs the operation, and that --ignore leaves its tables in. If it only \
                 enqueues a job, pass --worker";
-            return Err(runner.explain(reason, &first.baseline.serial[A], A).await);
+            return Err(runner
+                .explain(reason, first.baseline.starting_with(Role::A), Role::A)
+                .await);
         }
         Ok(())
     }
@@ -278,14 +280,14 @@ impl<'a> Check<'a> {
 fn casts(project: &Project) -> Vec<Cast<'_>> {
     let operations = &project.operations;
     if let Some(replay) = &project.replay {
-        let named = |role: usize| {
-            let name = replay.operations.as_ref().map(|it| &it[role]);
+        let named = |index: usize| {
+            let name = replay.operations.as_ref().map(|it| &it[index]);
             operations.iter().find(|it| it.name.as_ref() == name).unwrap_or(&operations[0])
         };
         let cast = if replay.is_retry {
-            Cast::retry(project, named(A))
+            Cast::retry(project, named(0))
         } else {
-            Cast::pair(project, [named(A), named(B)])
+            Cast::pair(project, [named(0), named(1)])
         };
         return vec![cast];
     }
@@ -304,21 +306,23 @@ fn casts(project: &Project) -> Vec<Cast<'_>> {
 /// thereby count as generated.
 async fn warm_up_others(runners: &mut [Runner<'_>], baseline: &mut Baseline<'_>) -> Measured<()> {
     let [first, others @ ..] = runners else { return Ok(()) };
-    let background: BTreeSet<u32> = first.testbed.gate().borrow().background.clone();
+    let background: BTreeSet<Label> = first.testbed.gate().borrow().background.clone();
     let cast = &baseline.cast;
     let runs = others.iter_mut().map(async |runner| {
         runner.calibration = first.calibration.clone();
         runner.testbed.gate().send_modify(|it| it.background.extend(&background));
         let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
-        runner.run_under(cast, &cast.starting_with(A), &warm_up).await?;
+        runner.run_under(cast, &cast.starting_with(Role::A), &warm_up).await?;
         Background::forget(&runner.testbed);
         Measured::Ok([
-            runner.run(cast, &cast.starting_with(A)).await?,
-            runner.run(cast, &cast.starting_with(B)).await?,
+            runner.run(cast, &cast.starting_with(Role::A)).await?,
+            runner.run(cast, &cast.starting_with(Role::B)).await?,
         ])
     });
-    for (role, run) in try_join_all(runs).await?.iter().flat_map(|runs| runs.iter().enumerate()) {
-        if run.outcome.succeeded != baseline.serial[role].outcome.succeeded {
+    for (role, run) in
+        try_join_all(runs).await?.iter().flat_map(|runs| Role::OPERATIONS.into_iter().zip(runs))
+    {
+        if run.outcome.succeeded != baseline.starting_with(role).outcome.succeeded {
             return inconclusive(
                 "an operation ends differently on a second testbed, probably because the two share files or \
                  another server. Omit --jobs",

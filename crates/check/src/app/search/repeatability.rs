@@ -2,20 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use crate::{
-    app::{
-        judge::comparison::{
-            pattern::{Pattern, Sample},
-            record::Record,
-        },
-        proxy::gate::Step,
-        run::{
-            history::Run,
-            replay_flag::{A, B},
-        },
-        statement::parsed::Kind,
+use crate::app::{
+    judge::comparison::{
+        pattern::{Pattern, Sample},
+        record::Record,
     },
-    engine::scheduler::Role,
+    proxy::gate::Step,
+    run::{history::Run, ids::Role},
+    statement::parsed::{Kind, Label},
 };
 
 /// Between two runs this many seconds apart, a clock in whole seconds has moved on.
@@ -33,10 +27,10 @@ pub(crate) fn skipped_steps<'a>(
     first: &'a Run,
     later: &Run,
 ) -> impl Iterator<Item = &'a Step> + Clone + use<'a> {
-    let labels: BTreeSet<u32> = later.steps.iter().map(|it| it.statement.label()).collect();
+    let labels: BTreeSet<Label> = later.steps.iter().map(|it| it.statement.label()).collect();
     first
-        .steps_of(A)
-        .chain(first.steps_of(B))
+        .steps_of(Role::A)
+        .chain(first.steps_of(Role::B))
         .filter(move |it| !labels.contains(&it.statement.label()))
 }
 
@@ -90,7 +84,7 @@ pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool 
         own.statement.label() == swapped.statement.label()
             && (own_words.len() != again.len() || differs_only_by_chance())
     };
-    [(A, B), (B, A)].into_iter().all(|(role, other)| {
+    [(Role::A, Role::B), (Role::B, Role::A)].into_iter().all(|(role, other)| {
         let [own, again, swapped] =
             [forward.steps_of(role), repeat.steps_of(role), backward.steps_of(other)]
                 .map(Iterator::collect::<Vec<_>>);
@@ -135,6 +129,7 @@ pub(crate) fn order_varies(runs: &[&Run]) -> bool {
         differs && one == other
     };
     runs.iter().any(|one| {
-        runs.iter().any(|other| [A, B].into_iter().any(|role| is_permuted(one, other, role)))
+        runs.iter()
+            .any(|other| Role::OPERATIONS.into_iter().any(|role| is_permuted(one, other, role)))
     })
 }

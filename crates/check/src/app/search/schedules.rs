@@ -15,18 +15,20 @@ use crate::{
         },
         proxy::gate::Step,
         run::{
-            actors::{Conditions, Event},
-            history::Run,
-            replay_flag::{A, B, Fault, FaultKind, Replay, WORKER},
+            actors::Conditions,
+            history::{Event, Run},
+            ids::Role,
+            plan::{Fault, FaultKind, Plan, TracedStep},
+            replay_flag::Replay,
             runner::Runner,
         },
         search::{
             confirmation::{self, Confirmation},
-            explorer::{Depth, Explorer, Plan, TracedStep},
+            explorer::{Depth, Explorer},
             findings::{Finding, PairResult},
             fix_trial::FixResult,
         },
-        statement::parsed::{Interior, Kind},
+        statement::parsed::{Interior, Kind, Label},
     },
     engine::{flags::seconds, inconclusive::Measured},
 };
@@ -50,7 +52,7 @@ impl Search<'_, '_> {
     /// `explores_pauses` is false if an earlier search has covered them.
     pub(crate) async fn run(&mut self, explores_pauses: bool) -> Measured<()> {
         let serial = &self.result.baseline.serial;
-        self.result.unentered = unentered(&serial[A]).collect();
+        self.result.unentered = unentered(self.result.baseline.starting_with(Role::A)).collect();
         if let Some(run) = serial.iter().find(|it| it.outcome.violation.is_some()).cloned() {
             return self.examine(&run, &Conditions::default()).await;
         }
@@ -106,9 +108,9 @@ impl Search<'_, '_> {
     }
 
     fn conditions(&self, fault: Option<Fault>) -> Conditions {
-        let alone = self.result.baseline.alone(A);
+        let alone = self.result.baseline.alone(Role::A);
         let mut lasting_keys = BTreeSet::new();
-        for step in alone.steps_of(A) {
+        for step in alone.steps_of(Role::A) {
             let releases = step.statement.is_script()
                 || step
                     .statement
@@ -127,11 +129,11 @@ impl Search<'_, '_> {
 
     /// Runs the operation twice: once undisturbed, and then with each fault in the first run.
     async fn inject_faults(&mut self) -> Measured<()> {
-        let twice = self.result.baseline.serial[A].clone();
+        let twice = self.result.baseline.starting_with(Role::A).clone();
         self.result.faults += 1;
         self.examine(&twice, &Conditions::default()).await?;
         let project = self.runners[0].project();
-        let mut faults = faults(self.result.baseline.alone(A));
+        let mut faults = faults(self.result.baseline.alone(Role::A));
         faults.retain(|fault| project.shard.owns(fault.step));
         let limit =
             if project.budget.covers_single_pauses { usize::MAX } else { project.budget.schedules };
@@ -291,7 +293,7 @@ impl Search<'_, '_> {
             diagnosis: anomaly::diagnose(
                 &harm,
                 run,
-                &self.result.baseline.serial,
+                &self.result.baseline,
                 &self.runners[0].ignored,
             ),
             sources: SourceLines::default(),
@@ -313,7 +315,7 @@ impl Search<'_, '_> {
 
     async fn compare_orders(&mut self) -> Measured<()> {
         // A time or a token may look like a value that depends on the order, until it is repeated.
-        for first in [A, B] {
+        for first in Role::OPERATIONS {
             let baseline = &mut self.result.baseline;
             if baseline.cast.is_retry || baseline.judge.order_dependence().is_none() {
                 return Ok(());
@@ -322,7 +324,7 @@ impl Search<'_, '_> {
             baseline.sample(&mut self.runners[0], &plan, &Conditions::default()).await?;
         }
         if let Some(harm) = self.result.baseline.judge.order_dependence() {
-            self.add(harm, &self.result.baseline.serial[B].clone());
+            self.add(harm, &self.result.baseline.starting_with(Role::B).clone());
         }
         Ok(())
     }
@@ -340,7 +342,7 @@ impl Search<'_, '_> {
         let ([pause], first) = (&finding.run.plan.pauses[..], finding.run.plan.order[0]) else {
             return Ok(());
         };
-        let serial = &baseline.serial[first];
+        let serial = baseline.starting_with(first);
         let own = serial.performed().filter(|(it, _)| it.id.actor == pause.actor);
         let later: Vec<(&TracedStep, &Step)> = own.skip_while(|(it, _)| it.id != *pause).collect();
         let mut failing = 0;
@@ -375,16 +377,17 @@ fn unentered(run: &Run) -> impl Iterator<Item = String> {
 }
 
 /// The labels that the workers send in every serial run of both operations.
-fn steady_labels(serial: &[Run]) -> BTreeSet<u32> {
-    let labels =
-        |run: &Run| run.steps_of(WORKER).map(|it| it.statement.label()).collect::<BTreeSet<u32>>();
-    &labels(&serial[A]) & &labels(&serial[B])
+fn steady_labels(serial: &[Run]) -> BTreeSet<Label> {
+    let labels = |run: &Run| {
+        run.steps_of(Role::Worker).map(|it| it.statement.label()).collect::<BTreeSet<Label>>()
+    };
+    &labels(&serial[0]) & &labels(&serial[1])
 }
 
 /// The steps of a run. A worker's occasional Redis commands are its library's, and get no pause.
-fn pausable(run: &Run, steady: &BTreeSet<u32>) -> Vec<TracedStep> {
+fn pausable(run: &Run, steady: &BTreeSet<Label>) -> Vec<TracedStep> {
     let step = |(traced, step): (&TracedStep, &Step)| {
-        let is_occasional = traced.id.actor == WORKER
+        let is_occasional = traced.id.actor == Role::Worker
             && step.statement.kind == Kind::Redis
             && !steady.contains(&traced.id.label);
         TracedStep { is_uncontended: traced.is_uncontended || is_occasional, ..traced.clone() }
@@ -397,7 +400,7 @@ fn pausable(run: &Run, steady: &BTreeSet<u32>) -> Vec<TracedStep> {
 fn faults(alone: &Run) -> Vec<Fault> {
     let mut faults = Vec::new();
     let mut follows_write = false;
-    for (traced, step) in alone.performed().filter(|(it, _)| it.id.actor == A) {
+    for (traced, step) in alone.performed().filter(|(it, _)| it.id.actor == Role::A) {
         let is_end = step.statement.kind == Kind::End;
         let is_lasting = is_end || step.statement.may_change() && step.transaction.is_none();
         let kinds = [(follows_write, FaultKind::Crash), (is_lasting, FaultKind::LostReply)];

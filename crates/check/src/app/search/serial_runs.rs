@@ -9,23 +9,13 @@ use crate::{
             verdict::Verdict,
         },
         run::{
-            actors::Conditions,
-            background_work::Background,
-            cast::Cast,
-            history::Run,
-            replay_flag::{A, B},
-            runner::Runner,
+            actors::Conditions, background_work::Background, cast::Cast, history::Run, ids::Role,
+            plan::Plan, runner::Runner,
         },
-        search::{
-            explorer::Plan,
-            repeatability::{self, are_alike},
-        },
+        search::repeatability::{self, are_alike},
         testbed::failure_probe,
     },
-    engine::{
-        inconclusive::{Inconclusive, Measured},
-        scheduler::Role,
-    },
+    engine::inconclusive::{Inconclusive, Measured},
 };
 
 pub(crate) struct Baseline<'a> {
@@ -52,9 +42,9 @@ impl<'a> Baseline<'a> {
     pub(crate) async fn measure(runner: &mut Runner<'_>, cast: Cast<'a>) -> Measured<Self> {
         let warm_up = warm_up(runner, &cast).await?;
         let must_succeed = runner.project().operations.len() == 1;
-        if must_succeed && !warm_up.outcome.succeeded.contains(&A) {
+        if must_succeed && !warm_up.outcome.succeeded.contains(&Role::A) {
             let reason = "the command failed without concurrency. It must succeed on the seed data";
-            return Err(runner.explain(reason, &warm_up, A).await);
+            return Err(runner.explain(reason, &warm_up, Role::A).await);
         }
         let first = first_sample(runner, &cast, &warm_up).await?;
         let mut serial = serial_runs(runner, &cast, first, must_succeed).await?;
@@ -77,14 +67,15 @@ impl<'a> Baseline<'a> {
             repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
         let repeat = serial.pop();
         let is_clock_free = !judge.references.iter().any(|it| it.pattern.has_time())
-            && repeat.as_ref().is_some_and(|it| repeatability::sends_no_time(&serial[A], it));
+            && repeat.as_ref().is_some_and(|it| repeatability::sends_no_time(&serial[0], it));
         let is_symmetric = cast.has_one_operation()
-            && repeat.is_some_and(|it| repeatability::is_symmetric(&serial[A], &it, &serial[B]));
-        if let Some(operation) =
-            cast.actors[A].operation.filter(|_| cast.has_one_operation() && !cast.is_retry)
-            && serial[A].outcome.succeeded.len() == 2
-        {
-            failure_probe::require_failure(&runner.testbed.commands, &operation.action).await?;
+            && repeat.is_some_and(|it| repeatability::is_symmetric(&serial[0], &it, &serial[1]));
+        if cast.has_one_operation() && !cast.is_retry && serial[0].outcome.succeeded.len() == 2 {
+            failure_probe::require_failure(
+                &runner.testbed.commands,
+                &cast.operation(Role::A).action,
+            )
+            .await?;
         }
         Ok(Self {
             cast,
@@ -98,8 +89,13 @@ impl<'a> Baseline<'a> {
         })
     }
 
+    /// The serial run of both operations in which this one comes first.
+    pub(crate) fn starting_with(&self, role: Role) -> &Run {
+        &self.serial[usize::from(role == Role::B)]
+    }
+
     pub(crate) fn alone(&self, role: Role) -> &Run {
-        &self.serial[2 + role]
+        &self.serial[2 + usize::from(role == Role::B)]
     }
 
     /// Runs a serial order once more. Returns whether its outcome is of a new kind.
@@ -138,7 +134,7 @@ impl<'a> Baseline<'a> {
 
 /// Fills pools and caches, and learns what the user's processes do on their own.
 async fn warm_up(runner: &mut Runner<'_>, cast: &Cast<'_>) -> Measured<Run> {
-    let plan = cast.starting_with(A);
+    let plan = cast.starting_with(Role::A);
     // Only the relay passes the cookies of `prepare` on.
     let has_prepare = cast.operations().any(|(_, it)| it.prepare.is_some());
     runner.calibration.is_relayed = has_prepare && runner.project().serve.is_some();
@@ -220,9 +216,10 @@ async fn serial_runs(
     first: Run,
     must_succeed: bool,
 ) -> Measured<Repeated> {
-    let mut plans = vec![cast.starting_with(B), cast.order(&[A], 1), cast.order(&[B], 1)];
-    if cast.has_workers() {
-        plans.extend([cast.order(&[A, B], 2), cast.order(&[B, A], 2)]);
+    let mut plans =
+        vec![cast.starting_with(Role::B), cast.order(&[Role::A], 1), cast.order(&[Role::B], 1)];
+    if cast.has_workers {
+        plans.extend([cast.order(&[Role::A, Role::B], 2), cast.order(&[Role::B, Role::A], 2)]);
     }
     if cast.operations().any(|(_, it)| it.prepare.is_some()) {
         plans.push(Plan::serial(&[]));
@@ -251,7 +248,7 @@ async fn explain_unrepeatable(
     run: &Run,
     role: Role,
 ) -> Inconclusive {
-    let buyer = cast.actors[role].buyer;
+    let buyer = cast.buyer(role);
     let reason = match runner.project().operations.len() {
         1 => format!(
             "the command failed with BUYER={buyer}, although it ran first on the restored seed data. \
@@ -261,7 +258,7 @@ async fn explain_unrepeatable(
         _ => format!(
             "{} succeeds in one run on the restored seed data, and fails in another. Check that it \
              keeps no state in files or other servers",
-            cast.title(role)
+            cast.title(role.slot())
         ),
     };
     runner.explain(&reason, run, role).await

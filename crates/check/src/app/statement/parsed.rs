@@ -7,12 +7,12 @@ use crate::{
         catalog::Catalog,
         dialect::Dialect,
         footprint::Footprint,
-        sql_text::{Clauses, Sql, elide},
+        sql_text::{Clauses, Sql},
     },
     engine::{
         redis_command::{self, Command},
         redis_link,
-        resp::shorten,
+        text::{elide, shorten},
     },
 };
 
@@ -43,6 +43,10 @@ const STUB: &str = "outside calls";
 
 /// The most characters of a statement in a message.
 const TEXT_MAX: usize = 158;
+
+/// Identifies a statement in every run, whatever its values.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Label(pub u32);
 
 /// The text of a statement, and the values of its parameters.
 pub(crate) type Query = (String, Vec<String>);
@@ -84,7 +88,7 @@ pub(crate) struct Statement {
     /// The same in every run.
     pub normalized: String,
     /// Replaces the hash of `normalized`.
-    label: Option<u32>,
+    label: Option<Label>,
     /// For display: in a message, without long lists of columns, and whole.
     pub text: String,
     pub compact_text: String,
@@ -237,7 +241,7 @@ impl Statement {
         format!(" {} ", self.normalized).contains(&format!(" {words} "))
     }
 
-    pub(crate) fn label(&self) -> u32 {
+    pub(crate) fn label(&self) -> Label {
         self.label.unwrap_or_else(|| hash(&self.normalized))
     }
 
@@ -290,9 +294,9 @@ pub(crate) fn is_redis_read(name: &str) -> bool {
 }
 
 /// FNV-1a. It must never change, because `--replay` values contain it.
-fn hash(text: &str) -> u32 {
+fn hash(text: &str) -> Label {
     let add = |hash: u32, byte: u8| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193);
-    text.bytes().fold(0x811c_9dc5, add)
+    Label(text.bytes().fold(0x811c_9dc5, add))
 }
 
 /// The first table after a verb that writes. `FOR UPDATE` is none.
@@ -490,7 +494,7 @@ mod tests {
     fn labels_stay_valid_for_replay() {
         assert_eq!(
             Statement::plain(Kind::Read, "a".to_owned(), String::new()).label(),
-            0xe40c_292c
+            Label(0xe40c_292c)
         );
         assert_eq!(
             statement("SELECT * FROM \"t\" WHERE a=1").normalized,

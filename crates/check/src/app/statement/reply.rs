@@ -1,6 +1,6 @@
 //! A server's answer to a step.
 
-use crate::{app::statement::sql_text::VALUE_MAX, engine::resp::shorten};
+use crate::{app::statement::sql_text::VALUE_MAX, engine::text::shorten};
 
 /// An error by which a database resolves a conflict.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::Display)]

@@ -1,6 +1,6 @@
 //! Splits SQL into tokens, which is enough to name, classify and display a statement.
 
-use crate::{app::statement::dialect::Dialect, engine::resp::shorten};
+use crate::{app::statement::dialect::Dialect, engine::text::shorten};
 
 /// The most characters of a value that are displayed, or compared as a key.
 pub(crate) const VALUE_MAX: usize = 40;
@@ -233,23 +233,6 @@ impl<'a> Sql<'a> {
         let text = text.trim_end_matches([';', ' ']).replace(char::is_control, " ");
         shorten(&text, LINE_MAX)
     }
-}
-
-/// A text of at most `max` characters, without its middle.
-pub(crate) fn elide(text: &str, max: usize) -> String {
-    let length = text.chars().count();
-    if length <= max {
-        return text.to_owned();
-    }
-    let kept = max.saturating_sub(3);
-    let head: String = text.chars().take(kept - kept * 3 / 10).collect();
-    let tail: String = text.chars().skip(length - kept * 3 / 10).collect();
-    // A part of a word would read like another word.
-    let is_short = |part: &str| part.len() <= kept / 5;
-    let head = head.rsplit_once(' ').filter(|(_, part)| is_short(part)).map_or(&*head, |it| it.0);
-    let tail = tail.split_once(' ').filter(|(part, _)| is_short(part)).map_or(&*tail, |it| it.1);
-    // The text may already have an ellipsis there.
-    format!("{} … {}", head.trim_end_matches([' ', '…']), tail.trim_start_matches([' ', '…']))
 }
 
 fn after<'a, 'b>(tokens: &'a [Token<'b>], keyword: &str) -> &'a [Token<'b>] {

@@ -14,7 +14,7 @@ use tokio::{
 
 use crate::{
     app::{
-        project::{ignore::list, settings::Project},
+        project::settings::Project,
         proxy::gate::Gate,
         testbed::{
             environment::{Addresses, Environment, REMOVED},
@@ -25,6 +25,7 @@ use crate::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured, inconclusive},
         process_group::Process,
+        text::list,
     },
 };
 

@@ -1,7 +1,14 @@
 //! One testbed: a database and a Redis, one application for each operation, and the workers.
 
-use std::{collections::BTreeSet, mem, net::SocketAddr, rc::Rc, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+    net::SocketAddr,
+    rc::Rc,
+    sync::Arc,
+};
 
+use enum_map::EnumMap;
 use futures_util::future::try_join;
 use tokio::{
     task::JoinSet,
@@ -12,8 +19,9 @@ use crate::{
     app::{
         proxy::{
             self, Protocol,
-            gate::{Gate, OPERATION_SLOTS, SLOTS, SessionId},
+            gate::{Gate, SessionId},
         },
+        run::ids::Slot,
         statement::catalog::Catalog,
         testbed::{
             commands::{Commands, Identity, reserve_port},
@@ -51,10 +59,10 @@ pub(crate) struct Testbed<'a> {
     /// `None` if Redis is not installed.
     pub redis: Option<RedisSeed>,
     /// The addresses of each slot, and its application or worker.
-    pub addresses: Vec<Addresses>,
-    pub processes: [Option<Process>; SLOTS],
+    pub addresses: BTreeMap<Slot, Addresses>,
+    pub processes: EnumMap<Slot, Option<Process>>,
     /// The relay in front of each application.
-    pub relays: Vec<SocketAddr>,
+    pub relays: BTreeMap<Slot, SocketAddr>,
     pub seed: Option<Rc<Seed>>,
     pub versions: Vec<ServerVersion>,
     /// The tables that the idle workers write.
@@ -132,9 +140,9 @@ impl<'a> Testbed<'a> {
             commands: Commands { project, environment, gate: Gate::default() },
             stores: Vec::new(),
             redis,
-            addresses: Vec::new(),
+            addresses: BTreeMap::new(),
             processes: Default::default(),
-            relays: Vec::new(),
+            relays: BTreeMap::new(),
             seed,
             versions,
             heartbeats: BTreeSet::new(),
@@ -152,14 +160,16 @@ impl<'a> Testbed<'a> {
         }
         let at = testbed.listen(None).await?;
         testbed.setup_addresses = Some(at);
-        for slot in 0..SLOTS {
+        for slot in Slot::ALL {
             let at = testbed.listen(Some(slot)).await?;
-            testbed.addresses.push(at);
+            testbed.addresses.insert(slot, at);
         }
-        for slot in 0..OPERATION_SLOTS {
-            let relay = Protocol::Http(testbed.addresses[slot].app);
+        for slot in Slot::OPERATIONS {
+            let relay = Protocol::Http(testbed.addresses[&slot].app);
             let gate = &testbed.commands.gate;
-            testbed.relays.push(proxy::start(&mut testbed.proxies, relay, gate, Some(slot)).await?);
+            testbed
+                .relays
+                .insert(slot, proxy::start(&mut testbed.proxies, relay, gate, Some(slot)).await?);
         }
         Ok(testbed)
     }
@@ -188,7 +198,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Starts the proxies of a slot, or of the setup.
-    async fn listen(&mut self, slot: Option<usize>) -> Measured<Addresses> {
+    async fn listen(&mut self, slot: Option<Slot>) -> Measured<Addresses> {
         let Commands { project, gate, .. } = &self.commands;
         let mut start =
             async |protocol| proxy::start(&mut self.proxies, protocol, gate, slot).await;
@@ -277,17 +287,16 @@ impl<'a> Testbed<'a> {
     async fn start_processes(&mut self) -> Measured<()> {
         let project = self.commands.project;
         if let Some(worker) =
-            project.worker.as_ref().filter(|_| self.processes[SLOTS - 1].is_none())
+            project.worker.as_ref().filter(|_| self.processes[Slot::Worker2].is_none())
         {
-            let identities: Vec<Identity> =
-                (OPERATION_SLOTS..SLOTS).map(|it| self.identity(it)).collect();
+            let identities = Slot::WORKERS.map(|slot| self.identity(slot));
             let workers = workers::start(&self.commands, worker, &identities).await?;
-            for (process, worker) in self.processes[OPERATION_SLOTS..].iter_mut().zip(workers) {
-                *process = Some(worker);
+            for (slot, worker) in Slot::WORKERS.into_iter().zip(workers) {
+                self.processes[slot] = Some(worker);
             }
         }
         // One after the other, because both may write the same cache files or run migrations.
-        for slot in 0..OPERATION_SLOTS {
+        for slot in Slot::OPERATIONS {
             if let Some(serve) = project.serve.as_ref().filter(|_| self.processes[slot].is_none()) {
                 self.processes[slot] =
                     Some(self.commands.start_app(serve, &self.identity(slot)).await?);
@@ -296,8 +305,8 @@ impl<'a> Testbed<'a> {
         Ok(())
     }
 
-    fn identity(&self, slot: usize) -> Identity {
-        Identity { at: self.addresses[slot], buyer: (slot % 2 + 1) as u8, token: None }
+    fn identity(&self, slot: Slot) -> Identity {
+        Identity { at: self.addresses[&slot], buyer: slot.buyer(), token: None }
     }
 
     pub(crate) fn gate(&self) -> &Gate {
@@ -305,7 +314,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Kills the processes of these slots, and waits until their locks are released.
-    pub(crate) async fn stop(&mut self, slots: &[usize]) -> Measured<()> {
+    pub(crate) async fn stop(&mut self, slots: &[Slot]) -> Measured<()> {
         slots.iter().for_each(|slot| self.processes[*slot] = None);
         self.gate().send_modify(|it| {
             it.generation += 1;
@@ -316,7 +325,7 @@ impl<'a> Testbed<'a> {
 
     /// The next reset starts them again.
     pub(crate) async fn stop_all(&mut self) -> Measured<()> {
-        self.stop(&Vec::from_iter(0..SLOTS)).await
+        self.stop(&Slot::ALL).await
     }
 
     /// Clears what a run that failed halfway has left, so that another pair can be checked.
@@ -325,7 +334,7 @@ impl<'a> Testbed<'a> {
         self.stop_all().await?;
         self.gate().send_modify(|it| {
             it.violation = None;
-            it.clients.iter_mut().for_each(|client| client.is_preparing = false);
+            it.clients.values_mut().for_each(|client| client.is_preparing = false);
         });
         for store in &mut self.stores {
             store.execute("ROLLBACK").await?;
@@ -361,7 +370,7 @@ impl<'a> Testbed<'a> {
         self.gate().send_modify(|it| {
             it.exchanges.clear();
             it.calls.clear();
-            it.clients.iter_mut().for_each(|client| client.cookies.clear());
+            it.clients.values_mut().for_each(|client| client.cookies.clear());
         });
         Ok(())
     }
@@ -386,7 +395,7 @@ impl<'a> Testbed<'a> {
 
     /// Waits until the database has released the locks of the clients that have exited. Those of
     /// `slots` that have no process must have closed every connection.
-    pub(crate) async fn await_disconnects(&mut self, slots: &[usize]) -> Measured<()> {
+    pub(crate) async fn await_disconnects(&mut self, slots: &[Slot]) -> Measured<()> {
         let deadline = Instant::now() + DISCONNECT_TIMEOUT;
         let mut changes = self.gate().subscribe();
         let closed = changes.wait_for(|it| {
@@ -423,11 +432,10 @@ impl<'a> Testbed<'a> {
     pub(crate) async fn explain(
         &self,
         reason: &str,
-        slot: usize,
+        slot: Slot,
         command: Option<&Process>,
     ) -> Inconclusive {
-        let name = if slot < OPERATION_SLOTS { "application" } else { "worker" };
-        let programs = [("command", command), (name, self.processes[slot].as_ref())];
+        let programs = [("command", command), (slot.process_name(), self.processes[slot].as_ref())];
         let programs: Vec<_> =
             programs.into_iter().filter_map(|(name, it)| Some((name, it?))).collect();
         self.commands.explain(reason, &programs).await

@@ -7,9 +7,10 @@ use tokio::time::{self, Duration, Instant};
 use crate::{
     app::{
         proxy::{
-            gate::{OPERATION_SLOTS, Polls},
+            gate::Polls,
             idle_log::{IdleLog, IdleStatement},
         },
+        run::ids::Slot,
         testbed::commands::{Commands, Identity},
     },
     engine::{flags::seconds, inconclusive::Measured, process_group::Process},
@@ -45,7 +46,7 @@ pub(super) async fn start(
         }
         let (is_connected, count, is_polling) = {
             let traffic = commands.gate.borrow();
-            let clients = &traffic.clients[OPERATION_SLOTS..];
+            let clients = Slot::WORKERS.map(|slot| &traffic.clients[slot]);
             let is_blocked = clients.iter().all(|it| it.blocked > 0);
             let log = &traffic.worker_idle.0;
             let is_polling = is_blocked || log.values().any(IdleStatement::is_periodic);

@@ -38,8 +38,13 @@ impl Scripted {
 
 impl System for Scripted {
     type Label = &'static str;
+    type Role = Actor;
     type Action = Kill;
     type Error = Infallible;
+
+    fn role(&self, actor: Actor) -> Actor {
+        actor
+    }
 
     async fn state(&mut self, actor: Actor) -> Result<State<&'static str>, Infallible> {
         Ok(match self.next(actor) {

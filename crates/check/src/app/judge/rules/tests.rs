@@ -11,7 +11,7 @@ fn record(source: Source, name: &str, value: &str) -> Record {
 
 /// An outcome in which each of these operations succeeded, and added an order.
 fn sales(roles: &[Role]) -> Outcome {
-    let records = roles.iter().map(|role| record(Source::Table, "orders", letter(*role))).collect();
+    let records = roles.iter().map(|role| record(Source::Table, "orders", role.letter())).collect();
     Outcome { succeeded: roles.iter().copied().collect(), records, ..Outcome::default() }
 }
 
@@ -23,7 +23,7 @@ fn with(mut outcome: Outcome, records: &[Record]) -> Outcome {
 /// `serial` gives the outcome of each order.
 fn judge_of(serial: impl Fn(&[Role]) -> Outcome) -> Judge {
     let mut judge = Judge::default();
-    for order in [&[A, B][..], &[B, A], &[A], &[B]] {
+    for order in [&[Role::A, Role::B][..], &[Role::B, Role::A], &[Role::A], &[Role::B]] {
         judge.add(&Plan::serial(order), &serial(order));
     }
     judge
@@ -39,20 +39,24 @@ fn verdicts(judge: &Judge, outcome: &Outcome) -> Vec<Verdict> {
 
 #[test]
 fn each_difference_has_its_verdict_and_the_worst_one_counts() {
-    let error = |outcome| Outcome { errors: [(B, UnhandledError::ServerError)].into(), ..outcome };
-    let orphan = || with(sales(&[A]), &[record(Source::Table, "orders", "B")]);
+    let error =
+        |outcome| Outcome { errors: [(Role::B, UnhandledError::ServerError)].into(), ..outcome };
+    let orphan = || with(sales(&[Role::A]), &[record(Source::Table, "orders", "B")]);
     let violation = Some(Violation { query: String::new(), rows: Vec::new() });
     for (outcome, expected) in [
-        (sales(&[A]), None),
+        (sales(&[Role::A]), None),
         (sales(&[]), None),
-        (sales(&[A, B]), Some(Verdict::Race)),
-        (Outcome { has_expired_lease: true, ..sales(&[A, B]) }, Some(Verdict::LeaseExpired)),
-        (Outcome { has_expired_lease: true, ..sales(&[B]) }, None),
-        (Outcome { violation, ..sales(&[B]) }, Some(Verdict::Invariant)),
+        (sales(&[Role::A, Role::B]), Some(Verdict::Race)),
+        (
+            Outcome { has_expired_lease: true, ..sales(&[Role::A, Role::B]) },
+            Some(Verdict::LeaseExpired),
+        ),
+        (Outcome { has_expired_lease: true, ..sales(&[Role::B]) }, None),
+        (Outcome { violation, ..sales(&[Role::B]) }, Some(Verdict::Invariant)),
         (orphan(), Some(Verdict::Leftover)),
         (error(orphan()), Some(Verdict::Leftover)),
-        (error(Outcome { has_deadlock: true, ..sales(&[A]) }), Some(Verdict::Deadlock)),
-        (error(sales(&[A])), Some(Verdict::Error)),
+        (error(Outcome { has_deadlock: true, ..sales(&[Role::A]) }), Some(Verdict::Deadlock)),
+        (error(sales(&[Role::A])), Some(Verdict::Error)),
     ] {
         assert_eq!(verdicts(&last_unit(), &outcome), Vec::from_iter(expected), "{outcome:?}");
     }
@@ -61,28 +65,28 @@ fn each_difference_has_its_verdict_and_the_worst_one_counts() {
 #[test]
 fn an_error_that_a_serial_run_has_is_a_refusal() {
     let raising = |class: &str, outcome| Outcome {
-        errors: [(B, UnhandledError::Exception(class.to_owned()))].into(),
+        errors: [(Role::B, UnhandledError::Exception(class.to_owned()))].into(),
         ..outcome
     };
     let judge = judge_of(|order| raising("SoldOut", sales(&order[..1])));
-    assert_eq!(verdicts(&judge, &raising("SoldOut", sales(&[A]))), []);
-    assert_eq!(verdicts(&judge, &raising("IntegrityError", sales(&[A]))), [Verdict::Error]);
+    assert_eq!(verdicts(&judge, &raising("SoldOut", sales(&[Role::A]))), []);
+    assert_eq!(verdicts(&judge, &raising("IntegrityError", sales(&[Role::A]))), [Verdict::Error]);
 }
 
 #[test]
 fn an_operation_may_abort_or_skip_its_turn() {
     let judge = judge_of(sales);
-    assert_eq!(verdicts(&judge, &sales(&[B])), []);
-    let silent = Outcome { succeeded: [A, B].into(), ..sales(&[A]) };
+    assert_eq!(verdicts(&judge, &sales(&[Role::B])), []);
+    let silent = Outcome { succeeded: [Role::A, Role::B].into(), ..sales(&[Role::A]) };
     assert_eq!(verdicts(&judge, &silent), [Verdict::Race]);
-    assert_eq!(verdicts(&judge, &Outcome { skipped: [B].into(), ..silent }), []);
+    assert_eq!(verdicts(&judge, &Outcome { skipped: [Role::B].into(), ..silent }), []);
 }
 
 #[test]
 fn a_second_outside_call_is_a_race() {
     let charges = |count| {
         let calls = vec![record(Source::Call, "POST /charges", "5"); count];
-        with(Outcome { succeeded: [A, B].into(), ..Outcome::default() }, &calls)
+        with(Outcome { succeeded: [Role::A, Role::B].into(), ..Outcome::default() }, &calls)
     };
     let harms = judge_of(|_| charges(1)).judge(&charges(2));
     assert_eq!(harms[0].verdict, Verdict::Race);
@@ -93,21 +97,21 @@ fn a_second_outside_call_is_a_race() {
 fn replies_must_come_from_one_serial_order_unless_they_report_a_conflict() {
     let replying = |replies: &[(Role, &str)]| {
         let roles: Vec<Role> = replies.iter().map(|(role, _)| *role).collect();
-        let replies = replies.iter().map(|(role, it)| record(Source::Reply, letter(*role), it));
+        let replies = replies.iter().map(|(role, it)| record(Source::Reply, role.letter(), it));
         with(sales(&roles), &replies.collect::<Vec<_>>())
     };
     let judge = judge_of(|order| {
         replying(&order.iter().copied().zip(["seat 1", "seat 2"]).collect::<Vec<_>>())
     });
-    assert_eq!(verdicts(&judge, &replying(&[(A, "seat 2"), (B, "seat 1")])), []);
+    assert_eq!(verdicts(&judge, &replying(&[(Role::A, "seat 2"), (Role::B, "seat 1")])), []);
     for (reply, is_contended, expected) in [
         ("seat 2", false, &[Verdict::Reply][..]),
         ("seat 2", true, &[Verdict::Reply]),
         ("seat 1, after a retry", false, &[Verdict::Reply]),
         ("seat 1, after a retry", true, &[]),
     ] {
-        let contended = is_contended.then_some(B).into_iter().collect();
-        let outcome = Outcome { contended, ..replying(&[(A, "seat 2"), (B, reply)]) };
+        let contended = is_contended.then_some(Role::B).into_iter().collect();
+        let outcome = Outcome { contended, ..replying(&[(Role::A, "seat 2"), (Role::B, reply)]) };
         assert_eq!(verdicts(&judge, &outcome), expected, "{reply}");
     }
 }
@@ -118,10 +122,11 @@ fn a_stale_key_is_a_warning_and_a_missing_one_is_not() {
         let keys = price.map(|it| ((0, b"price".to_vec()), json!(it))).into_iter().collect();
         Outcome { keys, ..outcome }
     };
-    let judge = judge_of(|order| cached((order == [B, A]).then_some("200"), sales(order)));
+    let judge =
+        judge_of(|order| cached((order == [Role::B, Role::A]).then_some("200"), sales(order)));
     for (price, expected) in [(None, &[][..]), (Some("200"), &[]), (Some("100"), &[Verdict::Cache])]
     {
-        assert_eq!(verdicts(&judge, &cached(price, sales(&[A, B]))), expected);
+        assert_eq!(verdicts(&judge, &cached(price, sales(&[Role::A, Role::B]))), expected);
     }
 }
 
@@ -148,7 +153,7 @@ fn only_an_unkeyed_call_after_a_fault_may_repeat() {
         (true, true, Verdict::Retry),
     ] {
         let call = Record { has_idempotency_key, ..record(Source::Call, "POST /charges", "5") };
-        let calling = |count| with(sales(&[A]), &vec![call.clone(); count]);
+        let calling = |count| with(sales(&[Role::A]), &vec![call.clone(); count]);
         let judge = judge_of(|_| calling(1));
         assert!(judge.judge_retry(&calling(1), has_fault).is_none());
         assert_eq!(judge.judge_retry(&calling(2), has_fault).unwrap().verdict, expected);
@@ -158,9 +163,15 @@ fn only_an_unkeyed_call_after_a_fault_may_repeat() {
 #[test]
 fn another_outcome_of_one_order_is_chance() {
     let mut judge = last_unit();
-    assert!(!judge.add(&Plan::serial(&[A, B]), &sales(&[A])) && !judge.depends_on_chance());
-    assert!(judge.add(&Plan::serial(&[A, B]), &sales(&[A, B])) && judge.depends_on_chance());
-    assert_eq!(verdicts(&judge, &sales(&[A, B])), []);
+    assert!(
+        !judge.add(&Plan::serial(&[Role::A, Role::B]), &sales(&[Role::A]))
+            && !judge.depends_on_chance()
+    );
+    assert!(
+        judge.add(&Plan::serial(&[Role::A, Role::B]), &sales(&[Role::A, Role::B]))
+            && judge.depends_on_chance()
+    );
+    assert_eq!(verdicts(&judge, &sales(&[Role::A, Role::B])), []);
 }
 
 #[test]
@@ -169,13 +180,13 @@ fn an_accidental_prefix_is_in_an_uncompared_cell_but_another_column_is_not() {
         let fields =
             [("data", data), ("state", state)].map(|(name, it)| (name.to_owned(), json!(it)));
         with(
-            sales(&[A, B]),
+            sales(&[Role::A, Role::B]),
             &[Record::new(Source::Table, "sessions", fields.into_iter().collect())],
         )
     };
     let mut judge = Judge::default();
     for data in ["eJx-ab", "eJx-cd"] {
-        judge.add(&Plan::serial(&[A, B]), &run(data, "paid"));
+        judge.add(&Plan::serial(&[Role::A, Role::B]), &run(data, "paid"));
     }
     let is_uncompared = |outcome| judge.is_in_uncompared_cells(&judge.judge(&outcome)[0]);
     assert!(is_uncompared(run("eJy-ef", "paid")));

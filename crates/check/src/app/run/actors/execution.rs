@@ -12,6 +12,7 @@ use crate::{
     app::{
         project::operation::{Action, RequestTemplate},
         proxy::{gate::Gate, http},
+        run::ids::Slot,
         testbed::commands::{Commands, Identity},
     },
     engine::{
@@ -32,7 +33,7 @@ impl Execution {
         commands: &Commands<'_>,
         action: &Action,
         identity: &Identity,
-        slot: usize,
+        slot: Slot,
         app: SocketAddr,
     ) -> Measured<Self> {
         let template = match action {
@@ -72,7 +73,7 @@ impl Execution {
 
 async fn send(
     gate: Gate,
-    slot: usize,
+    slot: Slot,
     app: SocketAddr,
     request: Request<Full<Bytes>>,
     has_succeeded: Arc<Mutex<Option<bool>>>,

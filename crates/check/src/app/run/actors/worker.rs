@@ -4,9 +4,13 @@ use std::collections::BTreeSet;
 
 use tokio::time::{Duration, Instant};
 
-use super::{Actors, Event, TICK};
+use super::{Actors, TICK};
 use crate::{
-    app::{proxy::gate::Stage, statement::parsed::Kind},
+    app::{
+        proxy::gate::Stage,
+        run::{history::Event, ids::Slot},
+        statement::parsed::{Kind, Label},
+    },
     engine::{inconclusive::Measured, scheduler::State},
 };
 
@@ -15,7 +19,7 @@ const BUSY_POLLING: Duration = Duration::from_secs(2);
 
 impl Actors<'_, '_> {
     /// `Waiting` if it is idle, or waits for a lock.
-    pub(super) async fn worker_state(&mut self, slot: usize) -> Measured<State<u32>> {
+    pub(super) async fn worker_state(&mut self, slot: Slot) -> Measured<State<Label>> {
         let mut since = Instant::now();
         let mut sleep = Duration::ZERO;
         // The polls that have found nothing since the last progress.
@@ -75,10 +79,10 @@ impl Actors<'_, '_> {
 
     fn is_idle(
         &self,
-        slot: usize,
+        slot: Slot,
         quiet: Duration,
         sleep: Duration,
-        polled: &BTreeSet<u32>,
+        polled: &BTreeSet<Label>,
     ) -> bool {
         let traffic = self.traffic.borrow();
         let client = &traffic.clients[slot];

@@ -37,25 +37,26 @@ struct Store<'a> {
     tables: [u64; TABLES],
     registers: Vec<u64>,
     counters: Vec<usize>,
-    holder: Option<Role>,
+    holder: Option<usize>,
     /// As with a real server, a wait is known only once the actor has tried.
     has_started: [bool; 2],
     /// The position and the footprint of each step, and whether it was uncontended.
-    performed: Vec<(usize, Footprint, bool)>,
+    performed: Vec<(Position, Footprint, bool)>,
 }
 
 impl Store<'_> {
-    fn peek(&self, role: Role) -> State<u32> {
+    fn peek(&self, role: usize) -> State<Label> {
         match self.programs[role].get(self.counters[role]) {
             None => State::Ended,
             Some(Lock) if self.holder.is_some_and(|it| it != role) => State::Waiting,
-            Some(_) => State::Ready(self.counters[role] as u32),
+            Some(_) => State::Ready(Label(self.counters[role] as u32)),
         }
     }
 }
 
 impl System for Store<'_> {
-    type Label = u32;
+    type Label = Label;
+    type Role = Role;
     type Action = Infallible;
     type Error = Infallible;
 
@@ -63,16 +64,17 @@ impl System for Store<'_> {
         self.order[actor]
     }
 
-    async fn state(&mut self, actor: Actor) -> Result<State<u32>, Infallible> {
-        self.has_started[self.order[actor]] = true;
-        Ok(self.peek(self.order[actor]))
+    async fn state(&mut self, actor: Actor) -> Result<State<Label>, Infallible> {
+        let role = self.order[actor] as usize;
+        self.has_started[role] = true;
+        Ok(self.peek(role))
     }
 
     async fn perform(&mut self, actor: Actor) -> Result<(), Infallible> {
-        let role = self.order[actor];
-        let mut others = self.order.iter().filter(|it| **it != role);
+        let role = self.order[actor] as usize;
+        let other = 1 - role;
         let is_uncontended =
-            others.all(|it| self.has_started[*it] && !matches!(self.peek(*it), State::Ready(_)));
+            self.has_started[other] && !matches!(self.peek(other), State::Ready(_));
         let instruction = self.programs[role][self.counters[role]];
         let mut footprint = Footprint::default();
         let register = &mut self.registers[role];
@@ -98,7 +100,7 @@ impl System for Store<'_> {
                 self.holder = if matches!(instruction, Lock) { Some(role) } else { holder };
             }
         }
-        self.performed.push((actor, footprint, is_uncontended));
+        self.performed.push((Position(actor), footprint, is_uncontended));
         Ok(())
     }
 
@@ -137,7 +139,7 @@ fn run(programs: &[Program], plan: &Plan) -> Run {
 }
 
 fn serial_plans() -> [Plan; 2] {
-    [Plan::serial(&[0, 1]), Plan::serial(&[1, 0])]
+    [Plan::serial(&[Role::A, Role::B]), Plan::serial(&[Role::B, Role::A])]
 }
 
 /// Every schedule with up to `bound` pauses, before any step.
@@ -275,7 +277,7 @@ fn late_race() -> [Program; 2] {
 #[test]
 fn suspicious_pauses_come_first() {
     let search = explore_all(&late_race(), Depth::Suspicious);
-    let labels: Vec<u32> = search.plans.iter().map(|plan| plan.pauses[0].label).collect();
+    let labels: Vec<u32> = search.plans.iter().map(|plan| plan.pauses[0].label.0).collect();
     assert_eq!(labels, [161, 162, 161, 162]);
 }
 
@@ -295,7 +297,7 @@ fn only_the_default_budget_covers_every_single_pause() {
 #[test]
 fn a_missed_pause_is_retried_and_never_counted_as_run() {
     let program = vec![Read(0), Write(0)];
-    let plan = Plan::serial(&[0, 1]);
+    let plan = Plan::serial(&[Role::A, Role::B]);
     let serial = run(&[program.clone(), program], &plan);
     let mut explorer = Explorer::new(UNLIMITED, Shard::WHOLE);
     explorer.branch_from(&plan, &serial.steps);

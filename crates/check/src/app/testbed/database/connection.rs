@@ -15,7 +15,7 @@ use crate::{
     engine::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured, inconclusive},
-        resp::shorten,
+        text::shorten,
     },
 };
 

@@ -1,0 +1,89 @@
+//! What a run is meant to do: the order of its actors, its pauses, and its fault.
+
+use crate::{
+    app::{
+        run::ids::{Position, Role, Slot},
+        statement::{footprint::Footprint, parsed::Label},
+    },
+    engine::scheduler::{Change, Deviation, Schedule, StepId},
+};
+
+/// An actor pauses before this step, until the others have ended, wait, or pause too.
+pub(crate) type Pause = StepId<Label, Role>;
+
+/// The order in which the actors start, and where they pause.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Plan {
+    /// A role occurs twice if two interchangeable actors have it.
+    pub order: Vec<Role>,
+    pub pauses: Vec<Pause>,
+}
+
+impl Plan {
+    pub(crate) fn serial(order: &[Role]) -> Self {
+        Self { order: order.to_vec(), pauses: Vec::new() }
+    }
+
+    pub(crate) fn with(&self, pause: Pause) -> Self {
+        Self { order: self.order.clone(), pauses: [&self.pauses[..], &[pause]].concat() }
+    }
+
+    /// The plan with only its first `count` pauses.
+    pub(crate) fn prefix(&self, count: usize) -> Self {
+        Self {
+            order: self.order.clone(),
+            pauses: self.pauses.iter().take(count).copied().collect(),
+        }
+    }
+
+    /// The slot of the actor at this position.
+    pub(crate) fn slot(&self, Position(position): Position) -> Slot {
+        match self.order[position] {
+            Role::Worker if self.order[..position].contains(&Role::Worker) => Slot::Worker2,
+            role => role.slot(),
+        }
+    }
+
+    /// The slot of each actor, in order.
+    pub(crate) fn slots(&self) -> impl Iterator<Item = Slot> {
+        (0..self.order.len()).map(|position| self.slot(Position(position)))
+    }
+
+    pub(crate) fn schedule<Action>(&self) -> Schedule<Label, Action, Role> {
+        let deviation = |pause: &Pause| Deviation { before: *pause, change: Change::Yield };
+        Schedule {
+            actors: self.order.len(),
+            deviations: self.pauses.iter().map(deviation).collect(),
+        }
+    }
+}
+
+/// A step that a run performed.
+#[derive(Debug, Clone)]
+pub(crate) struct TracedStep {
+    /// The pause that would come right before it.
+    pub id: Pause,
+    pub position: Position,
+    /// How many pauses had occurred.
+    pub pauses_before: usize,
+    pub footprint: Footprint,
+    /// Whether every other actor had ended or waited for a lock, so that a pause would do nothing.
+    pub is_uncontended: bool,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::Display, strum::EnumString)]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum FaultKind {
+    /// The operation and its application are killed before the step.
+    Crash,
+    /// The step takes effect, but its connection closes before the reply.
+    LostReply,
+    /// The step gets an error, so that the application prints a stack trace.
+    Rejection,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Fault {
+    pub step: Pause,
+    pub kind: FaultKind,
+}
