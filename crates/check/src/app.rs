@@ -23,26 +23,30 @@ mod search;
 mod statement;
 mod testbed;
 
+use clap::ValueEnum;
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
+use strum::VariantArray;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
 #[doc(hidden)]
 pub use self::proxy::fuzzing;
+use self::{
+    diagnosis::vocabulary::Anomaly,
+    judge::verdict::Verdict,
+    search::{findings::CheckResult, pairs::Check, saved_runs::SavedCheck},
+    testbed::{
+        context::Context,
+        database::external::ExternalServer,
+        isolation::{self, Isolation, failure::Failure},
+    },
+};
 pub use self::{
     project::{
         args::CheckAppArgs, example::write_example, init::write_project_file, settings::Project,
     },
     report::document::AppReport,
     testbed::environment::dotenv_warning,
-};
-use self::{
-    search::pairs::Check,
-    testbed::{
-        context::Context,
-        database::external::ExternalServer,
-        isolation::{self, Isolation, failure::Failure},
-    },
 };
 use crate::engine::{
     inconclusive::{Inconclusive, Measured, unless_stopped},
@@ -120,6 +124,28 @@ pub fn unchecked_report(args: &CheckAppArgs, reason: &str) -> Report {
     report::document::unchecked(Project::load(args).ok().as_ref(), reason).into()
 }
 
+/// The report on the runs that `--save-runs` has written, for Locklab's own tests.
+///
+/// # Errors
+/// The runs are not in the present format.
+#[doc(hidden)]
+pub fn judge_saved_runs(
+    project: &Project,
+    runs: serde_json::Value,
+) -> serde_json::Result<AppReport> {
+    Ok(match serde_json::from_value(runs)? {
+        SavedCheck::Unchecked(reason) => AppReport::unchecked(project, &reason),
+        SavedCheck::Checked(result) => AppReport::of(&result.judge(project)),
+    })
+}
+
+/// The id of every verdict and of every anomaly, as the JSON has them.
+#[doc(hidden)]
+#[must_use]
+pub fn verdicts_and_anomalies() -> serde_json::Value {
+    serde_json::json!([Verdict::value_variants(), Anomaly::VARIANTS])
+}
+
 /// Opens the way to the servers that the user has named, and cleans up on them afterwards.
 async fn with_outside_servers(
     project: &Project,
@@ -139,6 +165,9 @@ async fn with_outside_servers(
         && let Err(Inconclusive(reason)) = server.drop_all().await
     {
         context.notify(&reason);
+    }
+    if let (Err(Inconclusive(reason)), Some(path)) = (&report, &project.runs_file) {
+        SavedCheck::Unchecked(reason.clone()).write(path)?;
     }
     report
 }
@@ -165,14 +194,14 @@ async fn attempt(
     let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
     let had_undo_log = context.copy_reason().is_none();
     let searched = unless_stopped(stop, Box::pin(check.search())).await;
-    if had_undo_log && context.copy_reason().is_some() || check.pairs.is_empty() {
+    if had_undo_log && context.copy_reason().is_some() || check.result.pairs.is_empty() {
         return Err(searched
             .err()
             .unwrap_or_else(|| Inconclusive("no pair was checked".to_owned())));
     }
-    check.aborted = searched.err();
-    if check.aborted.is_none() {
-        let preview = |check: &Check<'_>| (listener.preview)(&AppReport::of(check));
+    check.result.aborted = searched.err().map(|Inconclusive(reason)| reason);
+    if check.result.aborted.is_none() {
+        let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
         // The verdict stands, even if the user does not wait for its diagnosis.
         if let Err(Inconclusive(reason)) =
             unless_stopped(stop, Box::pin(check.diagnose(&preview))).await
@@ -181,5 +210,9 @@ async fn attempt(
         }
         check.abandon_fixes();
     }
-    Ok(AppReport::of(&check))
+    if let Some(path) = &context.project.runs_file {
+        let catalog = check.runners[0].testbed.gate().borrow().catalog.as_deref().cloned();
+        SavedCheck::of(check.result(), catalog.unwrap_or_default()).write(path)?;
+    }
+    Ok(AppReport::of(check.result()))
 }

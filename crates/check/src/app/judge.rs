@@ -1,7 +1,10 @@
 //! Decides whether a recorded run is correct. Nothing here uses a server or a clock.
 
+pub(crate) mod baseline;
 pub(crate) mod comparison;
+pub(crate) mod evidence;
 pub(crate) mod observation;
 pub(crate) mod outcome;
+pub(crate) mod repeatability;
 pub(crate) mod rules;
 pub(crate) mod verdict;

@@ -9,4 +9,5 @@ pub(crate) mod ids;
 pub(crate) mod plan;
 pub(crate) mod replay_flag;
 pub(crate) mod runner;
+pub(crate) mod step;
 mod timing;

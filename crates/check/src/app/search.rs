@@ -4,8 +4,8 @@
 mod confirmation;
 pub(crate) mod explorer;
 pub(crate) mod findings;
-pub(crate) mod fix_trial;
+mod fix_trial;
 pub(crate) mod pairs;
-mod repeatability;
+pub(crate) mod saved_runs;
 mod schedules;
-pub(crate) mod serial_runs;
+mod serial_runs;

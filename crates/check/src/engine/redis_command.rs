@@ -3,6 +3,7 @@
 use std::hash::{DefaultHasher, Hash, Hasher};
 
 use redis::Value;
+use serde::{Deserialize, Serialize};
 
 use crate::engine::resp::{self, Closed};
 
@@ -13,6 +14,7 @@ const KEYS_MAX: usize = 100;
 /// A key's database and name.
 pub(crate) type KeyId = (u8, Vec<u8>);
 
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Command {
     /// In upper case.
     pub name: String,

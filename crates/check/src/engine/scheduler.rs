@@ -11,6 +11,8 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
+use serde::{Deserialize, Serialize};
+
 /// Ends a run whose actors never stop taking steps.
 const STEPS_MAX: usize = 20_000;
 
@@ -55,7 +57,7 @@ pub(crate) trait System {
 }
 
 /// Identifies a step by its label and not its position, which other steps would shift.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct StepId<Label, Role = Actor> {
     pub actor: Role,
     pub label: Label,

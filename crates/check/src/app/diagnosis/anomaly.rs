@@ -9,18 +9,17 @@ use crate::app::{
         vocabulary::{Anomaly, Explanation},
     },
     judge::{
+        baseline::Baseline,
         comparison::{difference::DifferenceKind, record::Source},
         observation::is_void_write,
         rules::Harm,
         verdict::Verdict,
     },
-    project::ignore::Ignored,
-    proxy::gate::{Step, StepIndex},
     run::{
         history::{Event, Run},
         ids::{Role, Slot},
+        step::{Step, StepIndex},
     },
-    search::serial_runs::Baseline,
     statement::parsed::Kind,
     testbed::database::table,
 };
@@ -36,16 +35,11 @@ pub(crate) struct Diagnosis {
     pub steps: BTreeSet<StepIndex>,
 }
 
-pub(crate) fn diagnose(
-    harm: &Harm,
-    run: &Run,
-    baseline: &Baseline<'_>,
-    ignored: &Ignored,
-) -> Diagnosis {
+pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagnosis {
     let timeline = Timeline::new(run);
     let is_ignored = |step: &Step| {
         let tables = &step.statement.tables;
-        !tables.is_empty() && tables.iter().all(|it| ignored.has_word(it))
+        !tables.is_empty() && tables.iter().all(|it| baseline.ignored.has_word(it))
     };
     let named =
         harm.differences.iter().filter(|it| !matches!(it.source, Source::Reply | Source::Redis));

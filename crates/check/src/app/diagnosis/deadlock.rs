@@ -5,8 +5,7 @@ use crate::app::{
         timeline::Timeline,
         vocabulary::{Anomaly, Explanation},
     },
-    proxy::gate::StepIndex,
-    run::history::Event,
+    run::{history::Event, step::StepIndex},
     statement::{
         parsed::{Kind, Statement},
         reply::Conflict,

@@ -6,9 +6,8 @@ use crate::app::{
         timeline::Timeline,
         vocabulary::{Anomaly, Explanation},
     },
-    judge::observation::is_refused_lock,
-    proxy::gate::{Step, StepIndex},
-    search::serial_runs::Baseline,
+    judge::{baseline::Baseline, observation::is_refused_lock},
+    run::step::{Step, StepIndex},
     statement::{
         parsed::{Kind, Statement},
         reply::Reply,

@@ -8,18 +8,19 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use crate::{
     app::{
         diagnosis::stack_trace::{self, Frame},
-        proxy::gate::{REJECTION, StepIndex},
+        proxy::gate::REJECTION,
         run::{
             actors::Conditions,
             cast::Cast,
             history::Run,
             plan::{Fault, FaultKind},
             runner::Runner,
+            step::StepIndex,
         },
         statement::parsed::Label,
     },
@@ -57,7 +58,7 @@ const INFRASTRUCTURE: &str = "@mikro-orm @nestjs @prisma actioncable actionpack 
     mariadb mysql objection peewee pg postgres predis psycopg puma pymysql rack railties redis requests \
     rest_framework rxjs sequel sidekiq sqlalchemy starlette stripe symfony tortoise trilogy typeorm urllib3 uvicorn werkzeug";
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct SourceLine {
     /// Relative to the working directory, or to the folder of packages.
     pub file: String,
@@ -65,16 +66,15 @@ pub(crate) struct SourceLine {
     pub function: Option<String>,
     /// Whether it is in an installed package.
     pub is_package: bool,
-    /// Whether its code has the name of one of the statement's tables.
-    #[serde(skip)]
-    names_table: bool,
 }
 
 /// The frames of a statement that are not infrastructure, the innermost first, by its label.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct SourceLines {
     pub was_tried: bool,
-    traces: BTreeMap<Label, Vec<SourceLine>>,
+    traces: Vec<(Label, Vec<SourceLine>)>,
+    /// The lines whose code has the name of one of their statement's tables.
+    naming_table: Vec<(Label, SourceLine)>,
 }
 
 impl SourceLines {
@@ -86,6 +86,7 @@ impl SourceLines {
         steps: &[StepIndex],
     ) -> Measured<Self> {
         let mut traces = BTreeMap::new();
+        let mut naming_table = Vec::new();
         for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
             let fault = Fault { step: traced.id, kind: FaultKind::Rejection };
             let conditions = Conditions { fault: Some(fault), ..Conditions::default() };
@@ -106,14 +107,15 @@ impl SourceLines {
                     .filter_map(source_line)
                     .collect::<Vec<_>>()
             });
-            if let Some(mut trace) = found.find(|it| !it.is_empty()) {
-                for line in trace.iter_mut().filter(|it| !it.is_package) {
-                    line.names_table = names_table(line, &run.steps[*index].statement.tables);
-                }
+            if let Some(trace) = found.find(|it| !it.is_empty()) {
+                let tables = &run.steps[*index].statement.tables;
+                let naming =
+                    trace.iter().filter(|line| !line.is_package && names_table(line, tables));
+                naming_table.extend(naming.map(|line| (traced.id.label, line.clone())));
                 traces.insert(traced.id.label, trace);
             }
         }
-        Ok(Self { was_tried: !steps.is_empty(), traces })
+        Ok(Self { was_tried: !steps.is_empty(), traces: Vec::from_iter(traces), naming_table })
     }
 
     pub(crate) fn is_empty(&self) -> bool {
@@ -123,16 +125,19 @@ impl SourceLines {
     /// The line of a statement. If that is in a package or a generic helper, the user's line that
     /// leads there follows.
     pub(crate) fn of(&self, label: Label) -> Vec<SourceLine> {
-        let Some(trace) = self.traces.get(&label) else { return Vec::new() };
+        let Some((_, trace)) = self.traces.iter().find(|(own, _)| *own == label) else {
+            return Vec::new();
+        };
         // A helper that sends every statement says nothing about this one.
-        let others = self.traces.iter().filter(|(other, _)| **other != label).map(|(_, it)| it);
+        let others = self.traces.iter().filter(|(other, _)| *other != label).map(|(_, it)| it);
         let shared = others
             .map(|other| trace.iter().zip(other).take_while(|(own, other)| own == other).count());
         let skipped = shared.max().filter(|it| *it < trace.len()).unwrap_or_default();
         let line = &trace[skipped];
         let mut callers = trace[skipped + 1..].iter().filter(|it| !it.is_package);
+        let names_table = |line: &SourceLine| self.naming_table.contains(&(label, line.clone()));
         let caller =
-            callers.next().filter(|it| line.is_package || it.names_table && !line.names_table);
+            callers.next().filter(|it| line.is_package || names_table(it) && !names_table(line));
         [line].into_iter().chain(caller).cloned().collect()
     }
 }
@@ -166,7 +171,6 @@ fn source_line(frame: &Frame) -> Option<SourceLine> {
             .filter(|it| !it.starts_with('<'))
             .map(|it| shorten(it, 60)),
         is_package: package.is_some(),
-        names_table: false,
     })
 }
 
@@ -229,6 +233,7 @@ mod tests {
         let sources = SourceLines {
             was_tried: true,
             traces: [(Label(1), trace(10)), (Label(2), trace(12))].into(),
+            naming_table: Vec::new(),
         };
         assert_eq!(
             [shown(&sources, 1), shown(&sources, 2), shown(&sources, 3)],
@@ -243,7 +248,11 @@ mod tests {
             ("/v/site-packages/oscar/stock.py", 2),
             ("urls.py", 3),
         ]);
-        let sources = SourceLines { was_tried: true, traces: [(Label(1), trace)].into() };
+        let sources = SourceLines {
+            was_tried: true,
+            traces: [(Label(1), trace)].into(),
+            naming_table: Vec::new(),
+        };
         assert_eq!(shown(&sources, 1), ["oscar/stock.py:2", "urls.py:3"]);
     }
 }

@@ -7,9 +7,11 @@ use crate::app::{
         timeline::Timeline,
         vocabulary::{Anomaly, Candidate, Explanation},
     },
-    proxy::gate::{Step, StepIndex},
-    run::ids::Slot,
-    search::serial_runs::Baseline,
+    judge::baseline::Baseline,
+    run::{
+        ids::Slot,
+        step::{Step, StepIndex},
+    },
     statement::{
         parsed::{Interior, Kind, Statement},
         reply::{Conflict, Reply},

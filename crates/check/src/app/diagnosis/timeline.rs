@@ -3,10 +3,10 @@
 use std::ops::Index;
 
 use crate::app::{
-    proxy::gate::{Step, StepIndex},
     run::{
         history::{Event, Run},
         ids::Slot,
+        step::{Step, StepIndex},
     },
     statement::parsed::Kind,
 };

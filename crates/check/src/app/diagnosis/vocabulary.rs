@@ -1,10 +1,16 @@
 //! The anomalies that Locklab can name, and the fixes that it can try.
 
-use serde::Serialize;
+use std::collections::BTreeSet;
 
-use crate::app::{proxy::gate::StepIndex, statement::parsed::Label};
+use serde::{Deserialize, Serialize};
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]
+use crate::app::{
+    judge::verdict::Verdict,
+    run::step::StepIndex,
+    statement::{parsed::Label, reply::Conflict},
+};
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display, strum::VariantArray)]
 #[serde(rename_all = "kebab-case")]
 pub(crate) enum Anomaly {
     #[strum(to_string = "Lost update")]
@@ -44,7 +50,7 @@ pub(crate) enum Anomaly {
 }
 
 /// A fix that the proxies or the testbed can apply without changing the application.
-#[derive(Debug, Clone, PartialEq, Eq)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Candidate {
     /// To the read with this label.
     ForUpdate(Label),
@@ -53,6 +59,35 @@ pub(crate) enum Candidate {
         columns: Vec<String>,
     },
     Serializable,
+}
+
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum FixResult {
+    #[default]
+    Untried,
+    /// The trial has not ended yet.
+    Pending,
+    /// The last candidate that was tried.
+    Tried(Candidate, Trial),
+}
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Trial {
+    /// No verdict remains. The operation that loses may now get these errors from the database.
+    Verified {
+        schedules: usize,
+        errors: BTreeSet<Conflict>,
+    },
+    /// A schedule has another verdict, so it is unknown whether the finding is gone.
+    Partial(Verdict),
+    /// No schedule failed before the time or the budget ran out.
+    Unfinished {
+        schedules: usize,
+    },
+    StillFails,
+    ChangesSerialRuns,
+    /// The database rejected it.
+    Inapplicable,
 }
 
 /// An anomaly, as it shows in one run.

@@ -1,9 +1,6 @@
 //! Reads from the steps and the output of a run how each operation fared.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    os::unix::process::ExitStatusExt,
-};
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::{Map, Value};
 
@@ -12,12 +9,13 @@ use crate::{
         diagnosis::stack_trace,
         judge::{
             comparison::record::{self, Record, Source},
-            outcome::UnhandledError,
+            outcome::{Outcome, UnhandledError},
         },
-        proxy::gate::Step,
+        project::ignore::Ignored,
         run::{
-            history::{Ending, Event, Run},
+            history::{Ending, Event, Exit, FinalState, Run},
             ids::{Role, Slot},
+            step::Step,
         },
         statement::{
             parsed::{Kind, is_redis_read},
@@ -31,9 +29,17 @@ use crate::{
 const CRASH_SIGNALS: [i32; 6] = [4, 5, 6, 7, 8, 11];
 const PLAIN_SETS: [&str; 6] = ["SET", "SETEX", "PSETEX", "MSET", "HSET", "HMSET"];
 
-/// Fills in the parts of the outcome that need no server.
-pub(crate) fn complete(run: &mut Run) {
-    let mut outcome = std::mem::take(&mut run.outcome);
+pub(crate) fn observe(run: &Run, ignored: &Ignored) -> Outcome {
+    let FinalState { clock, changes, calls, violation, keys, expired_keys } = &run.state;
+    let mut outcome = Outcome {
+        clock: *clock,
+        records: [record::of_rows(changes, ignored), record::of_calls(calls, ignored)].concat(),
+        keys: keys.iter().map(|(key, value)| (key.clone(), record::normalized(value))).collect(),
+        violation: violation.clone(),
+        has_expired_lease: has_shared_lease(run, expired_keys),
+        has_deadlock: run.conflicts().contains(&Conflict::Deadlock),
+        ..Outcome::default()
+    };
     for (&role, ending) in &run.endings {
         let steps: Vec<&Step> = run.steps_of(role).collect();
         if ending.has_succeeded {
@@ -55,8 +61,7 @@ pub(crate) fn complete(run: &mut Run) {
             outcome.errors.insert(role, error);
         }
     }
-    outcome.has_deadlock = run.conflicts().contains(&Conflict::Deadlock);
-    run.outcome = outcome;
+    outcome
 }
 
 /// The response to an operation's last request, or else its standard output.
@@ -83,12 +88,13 @@ fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledEr
     if run.exchanges_of(role).any(|it| it.is_dropped) {
         return Some(UnhandledError::Disconnect);
     }
-    let exit = ending.exit.filter(|it| !it.success())?;
-    let wrapped = exit.code().map(|code| code - 128).filter(|it| CRASH_SIGNALS.contains(it));
+    let signal = match ending.exit? {
+        Exit::Code(0) => return None,
+        Exit::Code(code) => Some(code - 128).filter(|signal| CRASH_SIGNALS.contains(signal)),
+        Exit::Signal(signal) => Some(signal),
+    };
     let exception = stack_trace::uncaught_exception(&ending.stdout, &ending.stderr);
-    exception
-        .map(UnhandledError::Exception)
-        .or(exit.signal().or(wrapped).map(UnhandledError::Signal))
+    exception.map(UnhandledError::Exception).or(signal.map(UnhandledError::Signal))
 }
 
 /// Whether an operation gave up a wait that a pause had prolonged.
@@ -166,7 +172,7 @@ pub(crate) fn cache_keys(run: &Run) -> BTreeSet<KeyId> {
 }
 
 /// Whether one of these keys is a lock that two actors tried to take.
-pub(crate) fn has_shared_lease(run: &Run, expired: &BTreeSet<Vec<u8>>) -> bool {
+fn has_shared_lease(run: &Run, expired: &BTreeSet<Vec<u8>>) -> bool {
     let mut takers: BTreeMap<&Vec<u8>, BTreeSet<Slot>> = BTreeMap::new();
     for step in
         run.steps.iter().filter(|it| it.statement.is_redis_claim() || it.statement.is_script())

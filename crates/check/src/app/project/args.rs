@@ -1,6 +1,6 @@
 //! The flags of `locklab check-app`.
 
-use std::ffi::OsString;
+use std::{ffi::OsString, path::PathBuf};
 
 use clap::{ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, parser::ValueSource};
 use tokio::time::Duration;
@@ -171,6 +171,10 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "DURATION", default_value = "60s")]
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
+
+    /// Write the runs to this file, for Locklab's own tests
+    #[arg(long, hide = true, value_name = "FILE", conflicts_with = "db_server")]
+    pub(crate) save_runs: Option<PathBuf>,
 
     #[arg(hide = true, value_name = "COMMAND", value_parser = missing_separator)]
     _command_without_separator: Vec<String>,

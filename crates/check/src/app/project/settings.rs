@@ -1,6 +1,6 @@
 //! What to check and how: `locklab.toml`, overridden by the flags.
 
-use std::{collections::BTreeSet, ffi::OsString, sync::Arc};
+use std::{collections::BTreeSet, ffi::OsString, path::PathBuf, sync::Arc};
 
 use tokio::time::Duration;
 
@@ -43,6 +43,7 @@ pub struct Project {
     pub(crate) jobs: usize,
     pub(crate) shard: Shard,
     pub(crate) patience: Duration,
+    pub(crate) runs_file: Option<PathBuf>,
 }
 
 impl Project {
@@ -123,6 +124,7 @@ impl Project {
             jobs: file.jobs.filter(|_| !args.given.has("jobs")).unwrap_or(args.jobs).into(),
             shard: args.shard.unwrap_or(Shard::WHOLE),
             patience: args.patience,
+            runs_file: args.save_runs.clone(),
         })
     }
 

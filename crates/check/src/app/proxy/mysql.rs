@@ -3,7 +3,7 @@
 use std::mem;
 
 use super::{
-    gate::{REJECTION, Rewrite, SessionId, Tampering},
+    gate::{REJECTION, Rewrite},
     mysql_packets::{
         self as packets, AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, HEADER, IN_TRANSACTION,
         MORE_RESULTS, MULTI_STATEMENTS, OK, QUERY, QUIT, Requests, Responses, SEND_LONG_DATA,
@@ -13,11 +13,14 @@ use super::{
     session::Session,
 };
 use crate::{
-    app::statement::{
-        dialect::Dialect,
-        parsed::{Interior, Kind, Statement},
-        reply::{Conflict, Reply},
-        sql_text::Sql,
+    app::{
+        run::step::{SessionId, Tampering},
+        statement::{
+            dialect::Dialect,
+            parsed::{Interior, Kind, Statement},
+            reply::{Conflict, Reply},
+            sql_text::Sql,
+        },
     },
     engine::resp::Closed,
 };

@@ -3,7 +3,7 @@
 use std::{mem, slice};
 
 use super::{
-    gate::{REJECTION, Rewrite, SessionId, Tampering},
+    gate::{REJECTION, Rewrite},
     peer::{Framing, MESSAGE_MAX, Peer, SPLIT_MAX, oversized},
     postgres_messages::{
         self as messages, Requests, Responses, message, message_length, query, startup_length,
@@ -11,11 +11,14 @@ use super::{
     session::Session,
 };
 use crate::{
-    app::statement::{
-        dialect::Dialect,
-        parsed::{Interior, Kind, Query, Statement},
-        reply::Reply,
-        sql_text::Sql,
+    app::{
+        run::step::{SessionId, Tampering},
+        statement::{
+            dialect::Dialect,
+            parsed::{Interior, Kind, Query, Statement},
+            reply::Reply,
+            sql_text::Sql,
+        },
     },
     engine::resp::{Closed, TLS_HANDSHAKE},
 };

@@ -5,10 +5,8 @@ use tokio::net::TcpStream;
 
 use crate::{
     app::{
-        proxy::{
-            gate::{REJECTION, SessionId, Tampering},
-            session::Session,
-        },
+        proxy::{gate::REJECTION, session::Session},
+        run::step::{SessionId, Tampering},
         statement::{parsed::Statement, reply::Reply},
     },
     engine::{

@@ -4,11 +4,11 @@ use std::{mem, net::SocketAddr, sync::Arc};
 
 use crate::{
     app::{
-        proxy::gate::{
-            Admission, Gate, Rewrite, STEPS_MAX, SessionId, Stage, Step, StepIndex, Tampering,
-            Traffic,
+        proxy::gate::{Admission, Gate, Rewrite, STEPS_MAX, Traffic},
+        run::{
+            ids::Slot,
+            step::{SessionId, Stage, Step, StepIndex, Tampering},
         },
-        run::ids::Slot,
         statement::{
             dialect::Dialect,
             parsed::{Interior, Kind, Label, Query, Statement},

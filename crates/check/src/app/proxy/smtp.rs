@@ -3,14 +3,17 @@
 use serde_json::json;
 
 use super::{
-    gate::{REJECTION, Tampering},
+    gate::REJECTION,
     peer::{MESSAGE_MAX, Peer, oversized},
     session::Session,
     stub,
 };
 use crate::{
     app::{
-        run::exchange::{Call, Channel},
+        run::{
+            exchange::{Call, Channel},
+            step::Tampering,
+        },
         statement::{parsed::Statement, reply::Reply},
     },
     engine::{resp::Closed, text::shorten},

@@ -16,10 +16,13 @@ use tokio::net::TcpStream;
 use crate::{
     app::{
         proxy::{
-            gate::{REJECTION, STEPS_MAX, Tampering},
+            gate::{REJECTION, STEPS_MAX},
             session::Session,
         },
-        run::exchange::{Call, Channel},
+        run::{
+            exchange::{Call, Channel},
+            step::Tampering,
+        },
         statement::{parsed::Statement, reply::Reply},
     },
     engine::{resp::Closed, text::shorten},

@@ -1,7 +1,7 @@
 //! Puts a finding together: its harm, its steps, and what to do about it.
 
 use crate::app::{
-    diagnosis::vocabulary::{Anomaly, Candidate, Explanation},
+    diagnosis::vocabulary::{Anomaly, Candidate, Explanation, FixResult, Trial},
     judge::{comparison::record::Source, verdict::Verdict},
     report::{
         content::{FindingContent, Fix, FixStatus},
@@ -9,10 +9,7 @@ use crate::app::{
         transcript::Transcript,
     },
     run::cast::Cast,
-    search::{
-        findings::Finding,
-        fix_trial::{FixResult, Trial},
-    },
+    search::findings::{Finding, FollowUp},
     testbed::database::login::Login,
 };
 use locklab_report::counted;
@@ -21,7 +18,7 @@ const SOURCE_HINT: &str =
     "For source lines, make the application print the stack trace of an unexpected database error.";
 
 pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> FindingContent {
-    let Finding { harm, run, diagnosis, sources, .. } = finding;
+    let Finding { harm, run, diagnosis, follow_up: FollowUp { sources, .. }, .. } = finding;
     let differences = finding_title::differences(finding);
     let transcript = Transcript::new(finding);
     let explanation = diagnosis.explanation.as_ref();
@@ -56,18 +53,18 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
         schedule_number: finding.schedule_number,
         source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
         guide: guide(harm.verdict, explanation.map(|it| it.anomaly), is_exclusive),
-        is_fix_pending: finding.fix == FixResult::Pending,
+        is_fix_pending: finding.follow_up.fix == FixResult::Pending,
     }
 }
 
 fn fix(finding: &Finding, explanation: &Explanation) -> Fix {
     let advice = &explanation.advice;
-    let FixResult::Tried(candidate, trial) = &finding.fix else {
+    let FixResult::Tried(candidate, trial) = &finding.follow_up.fix else {
         return Fix { status: FixStatus::Likely, tried: None, text: advice.clone() };
     };
     let (tried, change) = match candidate {
         Candidate::ForUpdate(label) => {
-            let line = finding.sources.of(*label).into_iter().next();
+            let line = finding.follow_up.sources.of(*label).into_iter().next();
             let read = finding.run.steps.iter().find(|it| it.statement.label() == *label);
             let table = read
                 .and_then(|it| it.statement.tables.first())

@@ -10,9 +10,10 @@ use crate::app::{
         html, json_parts, scope, summary,
         terminal::{self, Verbosity},
     },
-    search::pairs::Check,
+    search::findings::CheckResult,
 };
 use locklab_report::{Report, ci::Case};
+use locklab_shop::backends::version::ServerVersion;
 
 const NAME: &str = "check-app";
 
@@ -28,16 +29,20 @@ pub struct AppReport {
 }
 
 impl AppReport {
-    pub(crate) fn of(check: &Check<'_>) -> Self {
+    pub(crate) fn of(check: &CheckResult<'_>) -> Self {
         let content = summary::content(check);
+        let versions =
+            [check.project.db.into(), "redis"].into_iter().zip(check.testbed.versions.clone());
         let report = Report {
-            servers: check.runners[0].testbed.versions.clone(),
+            servers: versions
+                .map(|(backend, version)| ServerVersion { backend, version })
+                .collect(),
             timestamp: check.timestamp.clone(),
             answer: Some(content.headline.clone()),
             parts: json_parts::of(check, &content),
             ..Report::new(NAME)
         };
-        Self { report, content, shows_details: check.context.project.shows_details }
+        Self { report, content, shows_details: check.project.shows_details }
     }
 
     /// The report on an application that cannot be checked.

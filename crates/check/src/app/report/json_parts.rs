@@ -10,17 +10,17 @@ use crate::app::{
         content::{Conclusion, Content, Fact, FindingContent, FixStatus, Line},
         finding_title,
     },
-    search::{findings::Finding, pairs::Check},
+    search::findings::{CheckResult, Finding},
 };
 use locklab_report::{Part, counted};
 
 pub(super) const CHECKABLE: &str = "the application can be checked";
 
-pub(super) fn of(check: &Check<'_>, content: &Content) -> Vec<Part> {
+pub(super) fn of(check: &CheckResult<'_>, content: &Content) -> Vec<Part> {
     let findings = check.findings().into_iter().map(|(_, it)| it).zip(&content.findings);
     let failures: Vec<(&Finding, &FindingContent)> =
         findings.filter(|(it, _)| it.severity == Severity::Failure).collect();
-    let project = check.context.project;
+    let project = check.project;
     let mut verdict = Part::new("Verdict");
     for (finding, content) in &failures {
         let fix = content.fix.as_ref().filter(|it| it.status != FixStatus::Refuted);
@@ -103,7 +103,7 @@ fn failure(finding: &Finding, content: &FindingContent) -> Part {
     let opener = run.performed().rfind(|(it, _)| it.pauses_before == 0).map(|(_, step)| step);
     let paused = run.plan.pauses.first().and_then(|pause| run.step_at(*pause));
     if let Some(((opener, paused), replay)) = opener.zip(paused).zip(content.replay.as_ref()) {
-        let end = match &finding.window_end {
+        let end = match &finding.follow_up.window_end {
             Some(end) => ["Closes with", end],
             None => ["Is still open before", &paused.statement.text],
         };

@@ -11,9 +11,12 @@ use crate::{
             finding_title,
         },
         run::ids::Role,
-        search::{explorer::Shard, findings::PairResult, pairs::Check},
+        search::{
+            explorer::Shard,
+            findings::{CheckResult, PairResult},
+        },
         statement::{parsed::Kind, reply::Reply},
-        testbed::{commands::refusals, database::table, isolation},
+        testbed::database::table,
     },
     engine::text::list,
 };
@@ -44,7 +47,7 @@ pub(super) fn commands(project: &Project) -> Vec<Fact> {
 }
 
 /// The seeded cells that an operation reads and then overwrites with a value that cannot be compared.
-pub(super) fn blind_spots(check: &Check<'_>) -> BTreeSet<String> {
+pub(super) fn blind_spots(check: &CheckResult<'_>) -> BTreeSet<String> {
     let cells = check.pairs.iter().flat_map(|pair| {
         let is_read = |cell: &Uncompared| {
             let steps = pair.baseline.serial[..2].iter().flat_map(|it| &it.steps);
@@ -76,9 +79,9 @@ fn cell_name(Uncompared { table, column, row }: &Uncompared) -> String {
     }
 }
 
-pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
-    let project = check.context.project;
-    let runner = &check.runners[0];
+pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
+    let project = check.project;
+    let testbed = &check.testbed;
     let sum = |count: fn(&PairResult<'_>) -> usize| check.pairs.iter().map(count).sum::<usize>();
     let mut facts = commands(project);
     let mut add = |name, is_notable, text: Option<String>| {
@@ -120,7 +123,7 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
             .then(|| "both copies send the same values, so only one was paused first".to_owned()),
     );
     let has_searched = project.replay.is_some()
-        && check.pairs.iter().any(|it| !it.is_replay && it.schedules() > 0);
+        && check.pairs.iter().any(|it| !it.progress.is_replay && it.schedules() > 0);
     add(
         "Replay",
         true,
@@ -129,7 +132,7 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
                 .to_owned()
         }),
     );
-    let missed = sum(|it| it.coverage.missed.iter().sum());
+    let missed = sum(|it| it.progress.coverage.missed.iter().sum());
     add(
         "Pause not reached",
         true,
@@ -148,7 +151,7 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
         (!conflicts.is_empty())
             .then(|| format!("an operation failed with {conflicts}, and left the rows correct")),
     );
-    let restarts = runner.calibration.restart_reason.as_ref();
+    let restarts = testbed.restart_reason.as_ref();
     add(
         "Restarts",
         true,
@@ -157,22 +160,22 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
     add(
         "Restore",
         false,
-        check.context.copy_reason().map(|it| {
+        testbed.copy_reason.as_ref().map(|it| {
             format!("from a copy of the server, with the schema compared too, because {it}")
         }),
     );
-    let is_reused = runner.testbed.seed.as_ref().is_some_and(|it| it.is_reused);
+
     add(
         "Seed",
         true,
-        is_reused.then(|| {
+        testbed.is_seed_reused.then(|| {
             "reused from an earlier check, because `setup-inputs` have not changed".to_owned()
         }),
     );
     let has_responses =
         check.pairs.iter().any(|it| !it.baseline.starting_with(Role::A).exchanges.is_empty());
     add("Responses", true, (project.serve.is_some() && !has_responses).then(|| "not seen, so a 500 counts as a refusal. Requests must go to $APP_URL, and work through a relay".to_owned()));
-    let background = runner.testbed.gate().borrow().background.len() as u64;
+    let background = testbed.background_statements as u64;
     add(
         "Never paused",
         false,
@@ -183,8 +186,7 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
             )
         }),
     );
-    let is_mariadb =
-        runner.testbed.versions[0].version.starts_with("MariaDB") && project.db_server.is_none();
+    let is_mariadb = testbed.versions[0].starts_with("MariaDB") && project.db_server.is_none();
     add(
         "Settings",
         false,
@@ -215,14 +217,14 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
             project
                 .ignore
                 .iter()
-                .chain(&runner.testbed.heartbeats)
+                .chain(&testbed.heartbeats)
                 .cloned()
                 .collect::<Vec<_>>()
                 .join(", "),
         ),
     );
-    add(REFUSED, true, refusals());
-    let isolation = if isolation::is_active() { "on" } else { "off (see --isolate)" };
+    add(REFUSED, true, testbed.refusals.clone());
+    let isolation = if testbed.is_isolated { "on" } else { "off (see --isolate)" };
     add("Isolation", false, Some(isolation.to_owned()));
     add("Not compared", true, Some(NOT_COMPARED.to_owned()));
     let mut unchecked = vec!["a third operation", "a third pause"];
@@ -240,23 +242,26 @@ pub(super) fn facts(check: &Check<'_>) -> Vec<Fact> {
     facts
 }
 
-fn schedules(check: &Check<'_>) -> String {
+fn schedules(check: &CheckResult<'_>) -> String {
     let sum = |count: fn(&PairResult<'_>) -> usize| check.pairs.iter().map(count).sum::<usize>();
     let mut text = format!(
         "{} with one pause, {} with two",
-        sum(|it| it.coverage.run[0]),
-        sum(|it| it.coverage.run[1])
+        sum(|it| it.progress.coverage.run[0]),
+        sum(|it| it.progress.coverage.run[1])
     );
-    match sum(|it| it.faults) {
+    match sum(|it| it.progress.faults) {
         0 => {}
         faults => text += &format!(", {faults} with a retry"),
     }
-    let left_out = sum(|it| it.coverage.pending[1]);
+    let left_out = sum(|it| it.progress.coverage.pending[1]);
     if check.pairs.iter().any(|it| it.failures().next().is_some()) {
         text += ". After a finding, only the suspicious pauses run";
     } else if left_out > 0 {
-        let flag =
-            if check.pairs.iter().any(|it| it.is_out_of_time) { "--time" } else { "--budget" };
+        let flag = if check.pairs.iter().any(|it| it.progress.is_out_of_time) {
+            "--time"
+        } else {
+            "--budget"
+        };
         text += &format!(". At least {left_out} more with two pauses were left out (raise {flag})");
     }
     text
@@ -264,11 +269,11 @@ fn schedules(check: &Check<'_>) -> String {
 
 /// Whether both operations of the only pair succeed one after the other, so that a missing check
 /// would not show.
-pub(super) fn lacks_refusal(check: &Check<'_>) -> bool {
+pub(super) fn lacks_refusal(check: &CheckResult<'_>) -> bool {
     let succeeds = |pair: &PairResult<'_>| {
         pair.baseline.starting_with(Role::A).outcome.succeeded.contains(&Role::B)
     };
-    check.context.project.invariants.is_empty()
+    check.project.invariants.is_empty()
         && check.pairs.len() == 1
         && check.pairs.iter().all(succeeds)
 }

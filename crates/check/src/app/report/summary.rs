@@ -12,15 +12,15 @@ use crate::{
             finding_title, scope,
         },
         run::ids::Role,
-        search::{findings::PairResult, pairs::Check},
+        search::findings::{CheckResult, PairResult},
     },
-    engine::{inconclusive::Inconclusive, text::list},
+    engine::text::list,
 };
 use locklab_report::counted;
 
-pub(super) fn content(check: &Check<'_>) -> Content {
-    let project = check.context.project;
-    let login = &check.runners[0].testbed.commands.environment.login;
+pub(super) fn content(check: &CheckResult<'_>) -> Content {
+    let project = check.project;
+    let login = &check.testbed.login;
     let findings = check.findings().into_iter();
     let findings: Vec<FindingContent> = findings
         .map(|((pair, _), it)| advice::finding(it, &check.pairs[pair].baseline.cast, login))
@@ -50,7 +50,7 @@ pub(super) fn content(check: &Check<'_>) -> Content {
             it.reason.clone()?
         })
     });
-    let reason = check.aborted.as_ref().map(|Inconclusive(it)| it.clone()).or(doubt);
+    let reason = check.aborted.clone().or(doubt);
     let failure = findings.first().filter(|it| it.severity == Severity::Failure);
     let (result, headline) = match (failure, &reason) {
         (Some(failure), _) => (Conclusion::Fail, failure.title.clone()),
@@ -68,7 +68,7 @@ fn pair(pair: &PairResult<'_>, project: &Project) -> PairContent {
         (None, Some(doubt)) => (Conclusion::Inconclusive, Some(doubt)),
         (None, None) => (Conclusion::Pass, None),
     };
-    let coverage = &pair.coverage;
+    let coverage = &pair.progress.coverage;
     let counts = |it: usize| Counts {
         run: coverage.run[it],
         missed: coverage.missed[it],
@@ -85,7 +85,11 @@ fn pair(pair: &PairResult<'_>, project: &Project) -> PairContent {
         reason,
         single_pauses: counts(0),
         two_pauses: counts(1),
-        faults: Counts { run: pair.faults, missed: 0, left_out: pair.faults_left_out },
+        faults: Counts {
+            run: pair.progress.faults,
+            missed: 0,
+            left_out: pair.progress.faults_left_out,
+        },
     }
 }
 
@@ -113,7 +117,7 @@ fn doubt(pair: &PairResult<'_>, project: &Project) -> Option<String> {
                 .to_owned(),
         );
     }
-    if pair.schedules() == 0 && pair.coverage.missed[0] > 0 {
+    if pair.schedules() == 0 && pair.progress.coverage.missed[0] > 0 {
         return Some(
             "no pause was reached, because the operation sends other statements in each run"
                 .to_owned(),
@@ -125,20 +129,21 @@ fn doubt(pair: &PairResult<'_>, project: &Project) -> Option<String> {
 
 fn gap_clause(pairs: &[&PairResult<'_>]) -> String {
     let count = |count: usize| counted(count as u64, "single pause", "single pauses");
-    let left_out: usize = pairs.iter().map(|it| it.coverage.pending[0]).sum();
-    let faults: usize = pairs.iter().map(|it| it.faults_left_out).sum();
-    let flag = if pairs.iter().any(|it| it.is_out_of_time) { "--time" } else { "--budget" };
+    let left_out: usize = pairs.iter().map(|it| it.progress.coverage.pending[0]).sum();
+    let faults: usize = pairs.iter().map(|it| it.progress.faults_left_out).sum();
+    let flag =
+        if pairs.iter().any(|it| it.progress.is_out_of_time) { "--time" } else { "--budget" };
     match (left_out, faults) {
         (0, 0) => format!(
             "{} could not be reached",
-            count(pairs.iter().map(|it| it.coverage.missed[0]).sum())
+            count(pairs.iter().map(|it| it.progress.coverage.missed[0]).sum())
         ),
         (0, _) => format!("{} could not be injected", counted(faults as u64, "fault", "faults")),
         _ => format!("{flag} left out {}", count(left_out)),
     }
 }
 
-fn schedules(check: &Check<'_>) -> String {
+fn schedules(check: &CheckResult<'_>) -> String {
     counted(
         check.pairs.iter().map(PairResult::schedules).sum::<usize>() as u64,
         "schedule",
@@ -146,20 +151,20 @@ fn schedules(check: &Check<'_>) -> String {
     )
 }
 
-fn unentered_clause(check: &Check<'_>) -> Option<String> {
+fn unentered_clause(check: &CheckResult<'_>) -> Option<String> {
     let names: BTreeSet<&String> = check.pairs.iter().flat_map(|it| &it.unentered).collect();
     let first = names.first()?;
     Some(format!("no pause is possible inside `{first}`"))
 }
 
-fn inconclusive_line(check: &Check<'_>) -> String {
+fn inconclusive_line(check: &CheckResult<'_>) -> String {
     match unentered_clause(check) {
         Some(clause) if check.aborted.is_none() => format!("Inconclusive: {clause}."),
         _ => format!("Inconclusive. No race was confirmed in {}.", schedules(check)),
     }
 }
 
-fn pass_line(check: &Check<'_>, findings: &[FindingContent]) -> String {
+fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent]) -> String {
     let pairs: Vec<&PairResult<'_>> = check.pairs.iter().collect();
     let has_gaps = pairs.iter().any(|it| it.gaps() > 0);
     let mut warnings: Vec<String> = findings
@@ -176,7 +181,7 @@ fn pass_line(check: &Check<'_>, findings: &[FindingContent]) -> String {
         (!blind_spots.is_empty()).then(|| format!("Locklab could not compare {blind_spots}")),
     ];
     let caveats = caveats.into_iter().flatten().collect::<Vec<_>>().join(", and ");
-    let is_replay = pairs.iter().any(|it| it.is_replay);
+    let is_replay = pairs.iter().any(|it| it.progress.is_replay);
     let has_allowed = findings.iter().any(|it| it.id.severity(false, &[]) == Severity::Failure);
     let mut line = if has_allowed { "No failure in " } else { "No race in " }.to_owned();
     line += &if is_replay { "the replayed schedule".to_owned() } else { schedules(check) };
@@ -184,13 +189,13 @@ fn pass_line(check: &Check<'_>, findings: &[FindingContent]) -> String {
     if is_replay {
         line += " To search all schedules, omit --replay.";
     } else if !has_gaps {
-        line += if check.context.project.shard.count > 1 {
+        line += if check.project.shard.count > 1 {
             " Every single pause of this shard ran."
         } else {
             " Every single pause ran."
         };
     }
-    if let Some(pair) = pairs.first().filter(|_| check.context.project.operations.len() == 1) {
+    if let Some(pair) = pairs.first().filter(|_| check.project.operations.len() == 1) {
         line += &format!(
             " One after the other: {}.",
             finding_title::successes(pair.baseline.starting_with(Role::A))

@@ -4,9 +4,13 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     judge::comparison::record::{Effect, Source},
-    proxy::gate::{Step, Tampering},
     report::content::Line,
-    run::{cast::Cast, history::Event, ids::Slot},
+    run::{
+        cast::Cast,
+        history::Event,
+        ids::Slot,
+        step::{Step, Tampering},
+    },
     search::findings::Finding,
     statement::{
         parsed::{Kind, Statement},
@@ -127,7 +131,7 @@ impl<'a> Transcript<'a> {
                 .request
                 .and_then(|it| self.finding.run.exchanges.get(it))
                 .map(|it| it.request.clone()),
-            source: self.finding.sources.of(step.statement.label()),
+            source: self.finding.follow_up.sources.of(step.statement.label()),
             comment: step.statement.comment.clone(),
         })
     }

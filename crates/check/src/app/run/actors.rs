@@ -15,12 +15,13 @@ use self::execution::Execution;
 use crate::{
     app::{
         judge::comparison::clock::{self, Clock},
-        proxy::gate::{Stage, Step, StepIndex, Tampering, Traffic},
+        proxy::gate::Traffic,
         run::{
             cast::Cast,
             history::Event,
             ids::{Position, Role, Slot},
             plan::{Fault, FaultKind, Plan},
+            step::{Stage, Step, StepIndex, Tampering},
             timing::Timing,
         },
         statement::parsed::{Kind, Label},

@@ -11,6 +11,7 @@ use crate::app::{
 
 #[derive(Clone, Copy)]
 pub(crate) struct Cast<'a> {
+    pub project: &'a Project,
     /// Those of A and B.
     operations: [&'a Operation; 2],
     pub has_workers: bool,
@@ -19,12 +20,26 @@ pub(crate) struct Cast<'a> {
 }
 
 impl<'a> Cast<'a> {
-    pub(crate) fn pair(project: &Project, operations: [&'a Operation; 2]) -> Self {
-        Self { operations, has_workers: project.worker.is_some(), is_retry: false }
+    pub(crate) fn pair(project: &'a Project, operations: [&'a Operation; 2]) -> Self {
+        Self { project, operations, has_workers: project.worker.is_some(), is_retry: false }
     }
 
-    pub(crate) fn retry(project: &Project, operation: &'a Operation) -> Self {
+    pub(crate) fn retry(project: &'a Project, operation: &'a Operation) -> Self {
         Self { is_retry: true, ..Self::pair(project, [operation; 2]) }
+    }
+
+    /// The operations with these names, or else the only one.
+    pub(crate) fn named(project: &'a Project, names: Option<&[String; 2]>, is_retry: bool) -> Self {
+        let operation = |index: usize| {
+            let name = names.map(|names| &names[index]);
+            let named = project.operations.iter().find(|it| it.name.as_ref() == name);
+            named.unwrap_or(&project.operations[0])
+        };
+        if is_retry {
+            Self::retry(project, operation(0))
+        } else {
+            Self::pair(project, [0, 1].map(operation))
+        }
     }
 
     pub(crate) fn operation(&self, role: Role) -> &'a Operation {

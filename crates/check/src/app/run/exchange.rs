@@ -1,11 +1,12 @@
 //! The HTTP requests of an operation, and the calls that the application makes to the outside.
 
+use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::{app::run::ids::Slot, engine::text::shorten};
 
 /// A request to the application, and its response.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Exchange {
     pub slot: Slot,
     /// For example, `POST /orders`.
@@ -30,14 +31,14 @@ impl Exchange {
     }
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Channel {
     Http,
     Email,
 }
 
 /// A call that had an effect: not a lookup, and not the replay of an idempotency key.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Call {
     pub channel: Channel,
     /// The same in every run, such as `POST /v1/charges/*/refunds`.

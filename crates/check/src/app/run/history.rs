@@ -1,22 +1,34 @@
 //! What happened in one run.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::{os::unix::process::ExitStatusExt, process::ExitStatus};
 
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
 use tokio::time::{Duration, Instant};
 
-use crate::app::{
-    judge::outcome::Outcome,
-    proxy::gate::{Step, StepIndex},
-    run::{
-        exchange::Exchange,
-        ids::{Role, Slot},
-        plan::{Fault, Pause, Plan, TracedStep},
+use crate::{
+    app::{
+        judge::{
+            comparison::clock::Clock,
+            outcome::{Outcome, Violation},
+        },
+        run::{
+            exchange::{Call, Exchange},
+            ids::{Role, Slot},
+            plan::{Fault, Pause, Plan, TracedStep},
+            step::{Step, StepIndex},
+        },
+        statement::{
+            catalog::Catalog, dialect::Dialect, footprint::Footprint, parsed::Kind, reply::Conflict,
+        },
+        testbed::database::table::Change,
     },
-    statement::{footprint::Footprint, parsed::Kind, reply::Conflict},
+    engine::redis_command::KeyId,
 };
 
 /// What the scheduler saw during a run.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Event {
     Answered(StepIndex),
     /// The server reported that the step waits for a lock.
@@ -30,18 +42,44 @@ pub(crate) enum Event {
     Ended(Slot),
 }
 
+/// How a command's process ended.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Exit {
+    Code(i32),
+    Signal(i32),
+}
+
+impl From<ExitStatus> for Exit {
+    fn from(status: ExitStatus) -> Self {
+        status.signal().map_or_else(|| Self::Code(status.code().unwrap_or_default()), Self::Signal)
+    }
+}
+
 /// How an operation ended.
-#[derive(Debug, Clone, Default)]
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Ending {
     pub has_succeeded: bool,
     /// `None` for a request, and after a crash.
-    pub exit: Option<std::process::ExitStatus>,
+    pub exit: Option<Exit>,
     pub stdout: String,
     pub stderr: String,
+    #[serde(skip)]
     pub at: Option<Instant>,
 }
 
-#[derive(Clone)]
+/// What the servers held after a run.
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+pub(crate) struct FinalState {
+    pub clock: Clock,
+    pub changes: Vec<Change>,
+    pub calls: Vec<Call>,
+    pub violation: Option<Violation>,
+    /// The values of the Redis keys that are compared, and that exist.
+    pub keys: Vec<(KeyId, Value)>,
+    pub expired_keys: BTreeSet<Vec<u8>>,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Run {
     pub plan: Plan,
     pub fault: Option<Fault>,
@@ -55,13 +93,31 @@ pub(crate) struct Run {
     pub endings: BTreeMap<Role, Ending>,
     /// What each slot's application or worker printed during the run.
     pub logs: BTreeMap<Slot, String>,
+    pub state: FinalState,
+    /// Derived from the rest.
+    #[serde(skip)]
     pub outcome: Outcome,
+    #[serde(skip)]
     pub longest_sleep: Duration,
 }
 
 impl Run {
     pub(crate) fn is_complete(&self) -> bool {
         self.reached == self.plan.pauses.len() + usize::from(self.fault.is_some())
+    }
+
+    /// Derives the facts of its statements, which are not saved.
+    pub(crate) fn parse_again(&mut self, dialect: Dialect, catalog: &Catalog) {
+        for step in &mut self.steps {
+            step.statement = step.statement.parsed_again(dialect, catalog);
+        }
+        for (traced, index) in &mut self.trace {
+            traced.footprint = footprint(&self.steps, *index);
+        }
+    }
+
+    pub(crate) fn has_stalled(&self) -> bool {
+        self.events.iter().any(|event| matches!(event, Event::Stalled(_)))
     }
 
     /// The steps in the order in which they were sent.

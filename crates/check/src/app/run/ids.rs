@@ -1,10 +1,21 @@
 //! The ids of the actors of a run. Each kind has its own type, so that two cannot be confused.
 
 use enum_map::Enum;
+use serde::{Deserialize, Serialize};
 
 /// Names an actor in a schedule.
 #[derive(
-    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::IntoStaticStr, strum::EnumString,
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    strum::IntoStaticStr,
+    strum::EnumString,
+    Serialize,
+    Deserialize,
 )]
 pub(crate) enum Role {
     A,
@@ -37,7 +48,9 @@ impl Role {
 }
 
 /// One instance of the application, or one worker. Each has proxies of its own.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Enum, strum::Display)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Enum, strum::Display, Serialize, Deserialize,
+)]
 pub(crate) enum Slot {
     A,
     B,
@@ -80,5 +93,5 @@ impl Slot {
 }
 
 /// The place of an actor in the order of a plan.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Position(pub usize);

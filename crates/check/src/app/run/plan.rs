@@ -1,5 +1,7 @@
 //! What a run is meant to do: the order of its actors, its pauses, and its fault.
 
+use serde::{Deserialize, Serialize};
+
 use crate::{
     app::{
         run::ids::{Position, Role, Slot},
@@ -12,7 +14,7 @@ use crate::{
 pub(crate) type Pause = StepId<Label, Role>;
 
 /// The order in which the actors start, and where they pause.
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Plan {
     /// A role occurs twice if two interchangeable actors have it.
     pub order: Vec<Role>,
@@ -59,19 +61,22 @@ impl Plan {
 }
 
 /// A step that a run performed.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct TracedStep {
     /// The pause that would come right before it.
     pub id: Pause,
     pub position: Position,
     /// How many pauses had occurred.
     pub pauses_before: usize,
+    #[serde(skip)]
     pub footprint: Footprint,
     /// Whether every other actor had ended or waited for a lock, so that a pause would do nothing.
     pub is_uncontended: bool,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::Display, strum::EnumString)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, strum::Display, strum::EnumString, Serialize, Deserialize,
+)]
 #[strum(serialize_all = "kebab-case")]
 pub(crate) enum FaultKind {
     /// The operation and its application are killed before the step.
@@ -82,7 +87,7 @@ pub(crate) enum FaultKind {
     Rejection,
 }
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Fault {
     pub step: Pause,
     pub kind: FaultKind,

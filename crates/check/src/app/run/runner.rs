@@ -8,10 +8,7 @@ use tokio::time::{self, Duration};
 use crate::{
     app::{
         judge::{
-            comparison::{
-                clock::{self, Clock},
-                record,
-            },
+            comparison::clock::{self, Clock},
             observation,
             outcome::{Outcome, Violation},
         },
@@ -20,7 +17,7 @@ use crate::{
             actors::{Actors, Conditions, OperationState, Performed, WATCH},
             background_work::Background,
             cast::Cast,
-            history::{self, Ending, Run},
+            history::{self, Ending, Exit, FinalState, Run},
             ids::{Role, Slot},
             plan::{FaultKind, Plan, TracedStep},
             timing::Timing,
@@ -132,8 +129,8 @@ impl<'a> Runner<'a> {
         }
         self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
         self.require_same_schema(&run, conditions).await?;
-        run.outcome = Box::pin(self.read_outcome(&run, clock)).await?;
-        observation::complete(&mut run);
+        run.state = Box::pin(self.read_state(&run, clock)).await?;
+        run.outcome = observation::observe(&run, &self.ignored);
         if !conditions.is_warm_up {
             self.calibration.background.check(&self.testbed, &self.ignored)?;
         }
@@ -253,6 +250,7 @@ impl<'a> Runner<'a> {
             exchanges,
             endings,
             logs: Slot::ALL.into_iter().filter_map(log).collect(),
+            state: FinalState::default(),
             outcome: Outcome::default(),
             longest_sleep,
         })
@@ -275,26 +273,25 @@ impl<'a> Runner<'a> {
         Ok(())
     }
 
-    async fn read_outcome(&mut self, run: &Run, clock: Clock) -> Measured<Outcome> {
-        let mut outcome = Outcome { clock, ..Outcome::default() };
-        outcome.records = record::of_rows(&self.testbed.changes().await?, &self.ignored);
-        outcome
-            .records
-            .extend(record::of_calls(&self.testbed.gate().borrow().calls, &self.ignored));
-        outcome.violation = self.violation().await?;
-        let Some(redis) = &mut self.testbed.redis else { return Ok(outcome) };
-        outcome.has_expired_lease =
-            observation::has_shared_lease(run, &redis.expired_keys().await?);
+    async fn read_state(&mut self, run: &Run, clock: Clock) -> Measured<FinalState> {
+        let calls = self.testbed.gate().borrow().calls.clone();
+        let mut state = FinalState {
+            clock,
+            calls,
+            changes: self.testbed.changes().await?,
+            violation: self.violation().await?,
+            ..FinalState::default()
+        };
+        let Some(redis) = &mut self.testbed.redis else { return Ok(state) };
+        state.expired_keys = redis.expired_keys().await?;
         let known = &mut self.calibration.keys;
         known.extend(
             observation::cache_keys(run).into_iter().take(KEYS_MAX.saturating_sub(known.len())),
         );
         for key in &*known {
-            outcome
-                .keys
-                .extend(redis.read(key).await?.map(|it| (key.clone(), record::normalized(&it))));
+            state.keys.extend(redis.read(key).await?.map(|value| (key.clone(), value)));
         }
-        Ok(outcome)
+        Ok(state)
     }
 
     /// The first invariant that the present rows violate.
@@ -341,7 +338,7 @@ async fn ending(operation: &OperationState) -> Ending {
     };
     Ending {
         has_succeeded: execution.and_then(|it| it.has_succeeded()).unwrap_or(false),
-        exit: process.and_then(Process::status),
+        exit: process.and_then(Process::status).map(Exit::from),
         stdout,
         stderr,
         at: operation.ended,

@@ -1,8 +1,9 @@
-//! Tries to clear a run before it is accused: by more serial runs, and by replaying it.
+//! Makes the runs that can clear a suspect schedule before it is reported: more serial runs, and
+//! replays of the schedule.
 
 use crate::{
     app::{
-        judge::{rules::Harm, verdict::Verdict},
+        judge::{baseline::Baseline, evidence::Examination, rules::Harm, verdict::Verdict},
         run::{
             actors::{Conditions, Pace},
             history::Run,
@@ -10,7 +11,7 @@ use crate::{
             plan::{Pause, Plan},
             runner::Runner,
         },
-        search::serial_runs::Baseline,
+        search::serial_runs::sample,
     },
     engine::inconclusive::{Measured, inconclusive},
 };
@@ -21,60 +22,65 @@ const CHANCE_SAMPLES: usize = 24;
 const OUTCOMES_MAX: usize = 8;
 /// How many replays in a row must show a harm, in place of the serial runs at other paces.
 const DETERMINISTIC_REPLAYS: usize = 2;
+/// The most replays: usually, and if chance or the order of statements varies.
+const REPLAYS_MAX: usize = 2;
+const VARYING_REPLAYS_MAX: usize = 16;
 const REQUEST_ORDERS_MAX: usize = 12;
 
-pub(crate) enum Confirmation {
-    Cleared,
-    Confirmed(Vec<Harm>),
-    /// The replays did not show this harm again.
-    Unrepeated(Harm),
-}
-
-/// Examines the harms of a run that the `known` ones do not include.
-pub(crate) async fn confirm(
+/// Gathers the evidence on those harms of a schedule that the `known` ones do not include.
+pub(super) async fn investigate(
     runner: &mut Runner<'_>,
     baseline: &mut Baseline<'_>,
-    run: &Run,
+    examination: &mut Examination,
     conditions: &Conditions,
     known: &[&Harm],
-) -> Measured<Confirmation> {
-    let usual = Conditions::default();
-    for plan in baseline.judge.unlearned(&run.outcome) {
-        if !baseline.harms(run).is_empty() {
-            baseline.sample(runner, &plan, &usual).await?;
-        }
-    }
-    let news = |baseline: &Baseline<'_>| {
-        let mut harms = baseline.harms(run);
-        harms.retain(|it| !it.is_covered_by(known.iter().copied()));
-        harms
-    };
-    let Some(suspect) = news(baseline).into_iter().next() else { return Ok(Confirmation::Cleared) };
+) -> Measured<()> {
+    let Examination { run, replays, has_late_job, .. } = examination;
+    learn_peers(runner, baseline, run).await?;
+    let worst = |baseline: &Baseline<'_>| baseline.new_harms(run, known).into_iter().next();
+    let Some(suspect) = worst(baseline) else { return Ok(()) };
     runner.testbed.context.progress("Confirming what was found");
+    let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
     if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::Invariant) {
-        let is_suspect = |baseline: &Baseline<'_>| !news(baseline).is_empty();
+        let is_suspect = |baseline: &Baseline<'_>| worst(baseline).is_some();
         enclose(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
-        let harms = news(baseline);
-        if let Some(worst) = harms.first()
-            && is_deterministic(runner, baseline, run, conditions, worst).await?
-        {
-            return Ok(Confirmation::Confirmed(harms));
+        if let Some(harm) = worst(baseline).filter(|harm| is_deterministic(baseline, harm)) {
+            while replays.iter().all(|replay| baseline.shows_again(&harm, replay)) {
+                if replays.len() == DETERMINISTIC_REPLAYS {
+                    return Ok(());
+                }
+                replays.push(runner.run_under(&baseline.cast, &run.plan, &conditions).await?);
+            }
+            replays.clear();
         }
         repeat_serial_runs(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
     }
-    if news(baseline).first().is_some_and(|it| it.verdict == Verdict::Leftover) {
+    if worst(baseline).is_some_and(|harm| harm.verdict == Verdict::Leftover) {
         add_request_orders(runner, baseline, run).await?;
     }
-    let harms = news(baseline);
-    let Some(worst) = harms.first() else { return Ok(Confirmation::Cleared) };
+    let Some(harm) = worst(baseline) else { return Ok(()) };
     let job_gap = runner.calibration.timing.job_gap;
-    if replay(runner, baseline, run, conditions, worst).await? {
-        return Ok(Confirmation::Confirmed(harms));
+    let varies = baseline.judge.depends_on_chance() || baseline.order_varies;
+    let replays_max = if varies { VARYING_REPLAYS_MAX } else { REPLAYS_MAX };
+    while replays.len() < replays_max && !baseline.is_reproduced(&harm, replays) {
+        replays.push(runner.run_under(&baseline.cast, &run.plan, &conditions).await?);
     }
-    // The first run had ended before its last job, which the replays waited for.
-    let was_pending = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
-    let is_cleared = was_pending || baseline.judge.is_in_uncompared_cells(worst);
-    Ok(if is_cleared { Confirmation::Cleared } else { Confirmation::Unrepeated(worst.clone()) })
+    *has_late_job = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
+    Ok(())
+}
+
+/// Repeats the serial orders that could match a run if their generated values were known.
+async fn learn_peers(
+    runner: &mut Runner<'_>,
+    baseline: &mut Baseline<'_>,
+    run: &Run,
+) -> Measured<()> {
+    for plan in baseline.judge.unlearned(&run.outcome) {
+        if !baseline.harms(run).is_empty() {
+            sample(runner, baseline, &plan, Pace::Usual).await?;
+        }
+    }
+    Ok(())
 }
 
 /// Repeats the orders that could match, so that the serial runs enclose the suspect in time, and a
@@ -89,33 +95,19 @@ async fn enclose(
     let others = baseline.judge.peer_plans(&run.outcome).into_iter().filter(|it| it != nearest);
     for plan in [nearest.clone()].into_iter().chain(others) {
         if is_suspect(baseline) {
-            baseline.sample(runner, &plan, &Conditions::default()).await?;
+            sample(runner, baseline, &plan, Pace::Usual).await?;
         }
     }
     Ok(())
 }
 
 /// Whether neither a clock nor chance can explain a race, so that no further serial run is needed.
-async fn is_deterministic(
-    runner: &mut Runner<'_>,
-    baseline: &Baseline<'_>,
-    run: &Run,
-    conditions: &Conditions,
-    harm: &Harm,
-) -> Measured<bool> {
-    let is_steady = baseline.is_clock_free
+fn is_deterministic(baseline: &Baseline<'_>, harm: &Harm) -> bool {
+    baseline.is_clock_free
         && !baseline.judge.depends_on_chance()
         && !baseline.order_varies
-        && !baseline.cast.has_workers;
-    if !is_steady || !matches!(harm.verdict, Verdict::Race | Verdict::Error) {
-        return Ok(false);
-    }
-    for _ in 0..DETERMINISTIC_REPLAYS {
-        if !shows_again(runner, baseline, run, conditions, harm).await? {
-            return Ok(false);
-        }
-    }
-    Ok(true)
+        && !baseline.cast.has_workers
+        && matches!(harm.verdict, Verdict::Race | Verdict::Error)
 }
 
 /// Looks for a clock or a random choice that gives the same outcome without concurrency.
@@ -139,7 +131,7 @@ async fn repeat_serial_runs(
     }
     for (plan, pace) in repeats {
         if is_suspect(baseline) {
-            baseline.sample(runner, &plan, &Conditions { pace, ..Conditions::default() }).await?;
+            sample(runner, baseline, &plan, pace).await?;
         }
     }
     let plans = if is_retry { vec![nearest] } else { vec![nearest, &own, &mirrored] };
@@ -147,7 +139,7 @@ async fn repeat_serial_runs(
         if !baseline.judge.depends_on_chance() || !is_suspect(baseline) {
             break;
         }
-        baseline.sample(runner, plan, &Conditions::default()).await?;
+        sample(runner, baseline, plan, Pace::Usual).await?;
         if baseline.judge.references.iter().filter(|it| it.plan == *plan).count() > OUTCOMES_MAX {
             let subjects =
                 baseline.harms(run).iter().flat_map(Harm::subjects).collect::<Vec<_>>().join(",");
@@ -183,55 +175,15 @@ async fn add_request_orders(
             let whole = runner.run(&baseline.cast, plan).await?;
             let outcome = &whole.outcome;
             if whole.is_complete() && outcome.succeeded.len() < 2 && outcome.errors.is_empty() {
-                baseline.judge.add(plan, outcome);
+                baseline.add_reference(whole);
             }
         }
     }
-    for plan in baseline.judge.unlearned(&run.outcome) {
-        if !baseline.harms(run).is_empty() {
-            baseline.sample(runner, &plan, &Conditions::default()).await?;
-        }
-    }
-    Ok(())
+    learn_peers(runner, baseline, run).await
 }
 
 /// The pauses before the first step of each of an operation's later requests.
 fn request_starts(run: &Run, role: Role) -> Vec<Pause> {
     let steps: Vec<_> = run.performed().filter(|(it, _)| it.id.actor == role).collect();
     steps.windows(2).filter(|it| it[0].1.request != it[1].1.request).map(|it| it[1].0.id).collect()
-}
-
-/// Whether the schedule shows the harm again, in a few attempts.
-async fn replay(
-    runner: &mut Runner<'_>,
-    baseline: &Baseline<'_>,
-    run: &Run,
-    conditions: &Conditions,
-    harm: &Harm,
-) -> Measured<bool> {
-    // An outcome that chance gives rarely may be missing from the serial runs, so once is too few.
-    let (attempts, mut needed) = match (baseline.judge.depends_on_chance(), baseline.order_varies) {
-        (true, _) => (16, 2),
-        (false, true) => (16, 1),
-        (false, false) => (2, 1),
-    };
-    for _ in 0..attempts {
-        needed -= usize::from(shows_again(runner, baseline, run, conditions, harm).await?);
-        if needed == 0 {
-            return Ok(true);
-        }
-    }
-    Ok(false)
-}
-
-async fn shows_again(
-    runner: &mut Runner<'_>,
-    baseline: &Baseline<'_>,
-    run: &Run,
-    conditions: &Conditions,
-    harm: &Harm,
-) -> Measured<bool> {
-    let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
-    let replay = runner.run_under(&baseline.cast, &run.plan, &conditions).await?;
-    Ok(replay.is_complete() && baseline.harms(&replay).iter().any(|it| harm.recurs_in(it)))
 }

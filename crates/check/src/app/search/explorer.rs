@@ -9,6 +9,8 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde::{Deserialize, Serialize};
+
 use crate::app::{
     run::{
         ids::{Position, Role},
@@ -72,7 +74,7 @@ impl Shard {
 }
 
 /// How many schedules ran and how many did not, with one pause and with two.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Coverage {
     pub run: [usize; PAUSES_MAX],
     /// Their pause was never reached, so they tested nothing.

@@ -6,49 +6,21 @@ use tokio::time::Instant;
 
 use crate::{
     app::{
-        diagnosis::vocabulary::Candidate,
+        diagnosis::vocabulary::{Candidate, FixResult, Trial},
         judge::{
+            baseline::Baseline,
             rules::Harm,
             verdict::{Severity, Verdict},
         },
         proxy::gate::Rewrite,
-        run::{actors::Conditions, ids::Role, runner::Runner},
+        run::{actors::Pace, ids::Role, runner::Runner},
         search::{
             explorer::{Depth, Explorer, Shard},
-            serial_runs::Baseline,
+            serial_runs::sample,
         },
-        statement::reply::Conflict,
     },
     engine::inconclusive::Measured,
 };
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum FixResult {
-    Untried,
-    /// The trial has not ended yet.
-    Pending,
-    /// The last candidate that was tried.
-    Tried(Candidate, Trial),
-}
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) enum Trial {
-    /// No verdict remains. The operation that loses may now get these errors from the database.
-    Verified {
-        schedules: usize,
-        errors: BTreeSet<Conflict>,
-    },
-    /// A schedule has another verdict, so it is unknown whether the finding is gone.
-    Partial(Verdict),
-    /// No schedule failed before the time or the budget ran out.
-    Unfinished {
-        schedules: usize,
-    },
-    StillFails,
-    ChangesSerialRuns,
-    /// The database rejected it.
-    Inapplicable,
-}
 
 /// Tries the candidates in turn, until one is verified. Otherwise, it returns the first result.
 pub(crate) async fn try_fixes(
@@ -63,7 +35,7 @@ pub(crate) async fn try_fixes(
     let unlearned = references.filter(|it| !baseline.is_clock_free || it.samples.len() < 2);
     let plans: BTreeSet<_> = unlearned.map(|it| it.plan.clone()).collect();
     for plan in plans {
-        baseline.sample(runner, &plan, &Conditions::default()).await?;
+        sample(runner, baseline, &plan, Pace::Usual).await?;
     }
     let mut first = FixResult::Untried;
     for candidate in candidates {

@@ -7,8 +7,8 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        diagnosis::source_lines::SourceLines,
-        judge::verdict::Severity,
+        diagnosis::{source_lines::SourceLines, vocabulary::FixResult},
+        judge::{baseline::Baseline, verdict::Severity},
         project::settings::Project,
         run::{
             actors::Conditions,
@@ -18,13 +18,13 @@ use crate::{
             runner::Runner,
         },
         search::{
-            findings::{Finding, PairResult, Skip},
-            fix_trial::{self, FixResult},
+            findings::{CheckResult, Finding, FollowUp, PairResult, TestbedFacts},
+            fix_trial,
             schedules::Search,
-            serial_runs::Baseline,
+            serial_runs,
         },
         statement::parsed::Label,
-        testbed::{context::Context, lifecycle::Testbed},
+        testbed::{commands::refusals, context::Context, isolation, lifecycle::Testbed},
     },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
@@ -39,13 +39,7 @@ const LATE_WRITE_WAIT: Duration = Duration::from_millis(400);
 pub(crate) struct Check<'a> {
     pub context: &'a Context<'a>,
     pub runners: Vec<Runner<'a>>,
-    pub pairs: Vec<PairResult<'a>>,
-    /// The pairs that have no verdict, each with the reason.
-    pub unchecked: Vec<(Cast<'a>, String)>,
-    /// Why the search did not come to its end.
-    pub aborted: Option<Inconclusive>,
-    /// When the check began, in the format of RFC 3339.
-    pub timestamp: String,
+    pub result: CheckResult<'a>,
     deadline: Option<Instant>,
 }
 
@@ -66,15 +60,32 @@ impl<'a> Check<'a> {
             runners.push(Runner::new(Testbed::start(context, seed).await?));
         }
         let deadline = context.project.time.map(|time| Instant::now() + time);
-        Ok(Self {
-            context,
-            runners,
+        let result = CheckResult {
+            project: context.project,
             pairs: Vec::new(),
             unchecked: Vec::new(),
             aborted: None,
             timestamp,
-            deadline,
-        })
+            testbed: TestbedFacts::default(),
+        };
+        Ok(Self { context, runners, result, deadline })
+    }
+
+    /// The result so far.
+    pub(crate) fn result(&mut self) -> &CheckResult<'a> {
+        let Runner { testbed, calibration, .. } = &self.runners[0];
+        self.result.testbed = TestbedFacts {
+            versions: testbed.versions.clone(),
+            restart_reason: calibration.restart_reason.clone(),
+            copy_reason: self.context.copy_reason(),
+            is_seed_reused: testbed.seed.as_ref().is_some_and(|seed| seed.is_reused),
+            background_statements: testbed.gate().borrow().background.len(),
+            heartbeats: testbed.heartbeats.clone(),
+            is_isolated: isolation::is_active(),
+            refusals: refusals(),
+            login: testbed.commands.environment.login.clone(),
+        };
+        &self.result
     }
 
     pub(crate) async fn search(&mut self) -> Measured<()> {
@@ -93,7 +104,7 @@ impl<'a> Check<'a> {
                         && number > 0
                         && had_undo_log == self.context.copy_reason().is_none() =>
                 {
-                    self.unchecked.push((cast, reason));
+                    self.result.unchecked.push((cast, reason));
                     for runner in &mut self.runners {
                         runner.testbed.recover().await?;
                     }
@@ -109,7 +120,7 @@ impl<'a> Check<'a> {
         cast: &Cast<'a>,
         deadline: Option<Instant>,
     ) -> Measured<()> {
-        let searched = self.pairs.len();
+        let searched = self.result.pairs.len();
         for _ in 0..LATE_WRITES_MAX {
             let result = self.search_pair(cast, deadline).await;
             let late = self
@@ -119,13 +130,13 @@ impl<'a> Check<'a> {
             if late.filter(|it| *it).count() == 0 {
                 return result;
             }
-            self.pairs.truncate(searched);
+            self.result.pairs.truncate(searched);
             let timing = &mut self.runners[0].calibration.timing;
             timing.linger = timing.linger.max(LATE_WRITE_WAIT) + timing.linger.min(LATE_WRITE_WAIT);
         }
         let result = self.search_pair(cast, deadline).await;
         if self.runners.iter().any(|it| it.calibration.background.was_late) {
-            self.pairs.truncate(searched);
+            self.result.pairs.truncate(searched);
         }
         result
     }
@@ -136,28 +147,22 @@ impl<'a> Check<'a> {
         let runner = &mut self.runners[0];
         let tables: Vec<_> =
             runner.testbed.stores.iter().flat_map(|it| it.tables.clone()).collect();
-        let baseline = Baseline::measure(runner, *cast).await;
+        let baseline = serial_runs::measure(runner, *cast).await;
         // With a copy, the operation may create the table that is to be ignored.
         if self.context.copy_reason().is_none() {
             runner.ignored.check(&tables)?;
         }
-        let mut result = PairResult::new(baseline?);
-        let outcomes = Role::OPERATIONS.map(|first| &result.baseline.starting_with(first).outcome);
-        let is_observable =
-            result.baseline.has_effects() || !self.context.project.invariants.is_empty();
-        if outcomes.iter().all(|it| it.succeeded.is_empty()) {
-            result.skip = Some(Skip::Refused);
-        } else if !is_observable && outcomes[0].succeeded.len() == 2 {
-            result.skip = Some(Skip::ReadOnly);
-        }
+        let result = PairResult::new(baseline?);
         // A retry of symmetric actors has the same schedules as the pair before it.
         let is_covered = |it: &PairResult<'_>| {
             it.baseline.is_symmetric && it.baseline.cast.names() == cast.names()
         };
-        let explores_pauses = !(cast.is_retry && self.pairs.iter().any(is_covered));
+        let explores_pauses = !(cast.is_retry && self.result.pairs.iter().any(is_covered));
         let is_skipped = result.skip.is_some();
-        self.pairs.push(result);
-        let Some(result) = self.pairs.last_mut().filter(|_| !is_skipped) else { return Ok(()) };
+        self.result.pairs.push(result);
+        let Some(result) = self.result.pairs.last_mut().filter(|_| !is_skipped) else {
+            return Ok(());
+        };
         if explores_pauses {
             warm_up_others(&mut self.runners, &mut result.baseline).await?;
         }
@@ -167,14 +172,16 @@ impl<'a> Check<'a> {
     /// A pass needs evidence that each operation, and the worker, did something.
     async fn require_evidence(&mut self) -> Measured<()> {
         let runner = &self.runners[0];
-        let Some(first) = self.pairs.first().filter(|_| self.unchecked.is_empty()) else {
+        let Some(first) = self.result.pairs.first().filter(|_| self.result.unchecked.is_empty())
+        else {
             return Ok(());
         };
-        if self.pairs.iter().any(|it| it.failures().next().is_some()) {
+        if self.result.pairs.iter().any(|it| it.failures().next().is_some()) {
             return Ok(());
         }
         let runs = || {
-            self.pairs
+            self.result
+                .pairs
                 .iter()
                 .flat_map(|pair| pair.baseline.serial.iter().map(move |run| (pair, run)))
         };
@@ -205,7 +212,7 @@ impl<'a> Check<'a> {
                 that the operation uses, that the job has no delay, and that the seed has no job of that kind";
             return Err(runner.testbed.explain(reason, Slot::Worker1, None).await);
         }
-        if self.pairs.iter().all(|it| it.skip.is_some()) {
+        if self.result.pairs.iter().all(|it| it.skip.is_some()) {
             let reason = "the command always succeeds and changes no row that is compared, so a race would not \
                 show. Check that it performs the operation, and that --ignore leaves its tables in. If it only \
                 enqueues a job, pass --worker";
@@ -216,27 +223,18 @@ impl<'a> Check<'a> {
         Ok(())
     }
 
-    /// Each finding with the index of its pair and its own, the worst first.
-    pub(crate) fn findings(&self) -> Vec<((usize, usize), &Finding)> {
-        let pairs = self.pairs.iter().enumerate();
-        let all = pairs.flat_map(|(pair, it)| {
-            it.findings.iter().enumerate().map(move |(index, it)| ((pair, index), it))
-        });
-        let mut all: Vec<_> = all.collect();
-        all.sort_by_key(|(_, it)| (it.severity, it.harm.verdict));
-        all
-    }
-
     /// Finds source lines, and then tries fixes. `preview` is called before each trial.
-    pub(crate) async fn diagnose(&mut self, preview: &dyn Fn(&Self)) -> Measured<()> {
-        let findings = self.findings().into_iter().filter(|(_, it)| it.severity != Severity::Note);
+    pub(crate) async fn diagnose(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Measured<()> {
+        let findings =
+            self.result.findings().into_iter().filter(|(_, it)| it.severity != Severity::Note);
         let places: Vec<(usize, usize)> =
             findings.map(|(place, _)| place).take(DIAGNOSED_MAX).collect();
         let is_replay = self.context.project.replay.is_some();
         for &(pair, index) in &places {
             self.context.progress("Finding the source lines");
-            let PairResult { baseline, findings, .. } = &mut self.pairs[pair];
-            let Finding { run, diagnosis, sources, fix, .. } = &mut findings[index];
+            let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
+            let Finding { run, diagnosis, follow_up: FollowUp { sources, fix, .. }, .. } =
+                &mut findings[index];
             *sources =
                 SourceLines::find(&mut self.runners[0], &baseline.cast, run, &diagnosis.culprits)
                     .await?;
@@ -248,13 +246,16 @@ impl<'a> Check<'a> {
         }
         for (pair, index) in places {
             let is_late = self.deadline.is_some_and(|it| Instant::now() >= it);
-            if self.pairs[pair].findings[index].fix != FixResult::Pending || is_late {
+            if self.result.pairs[pair].findings[index].follow_up.fix != FixResult::Pending
+                || is_late
+            {
                 continue;
             }
-            preview(self);
+            preview(self.result());
             self.context.progress("Trying a fix");
-            let PairResult { baseline, findings, .. } = &mut self.pairs[pair];
-            let Finding { harm, diagnosis, fix, .. } = &mut findings[index];
+            let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
+            let Finding { harm, diagnosis, follow_up: FollowUp { fix, .. }, .. } =
+                &mut findings[index];
             let candidates = diagnosis.explanation.as_ref().map_or(&[][..], |it| &it.candidates);
             *fix = fix_trial::try_fixes(
                 &mut self.runners[0],
@@ -269,10 +270,10 @@ impl<'a> Check<'a> {
     }
 
     pub(crate) fn abandon_fixes(&mut self) {
-        let findings = self.pairs.iter_mut().flat_map(|it| &mut it.findings);
+        let findings = self.result.pairs.iter_mut().flat_map(|it| &mut it.findings);
         findings
-            .filter(|it| it.fix == FixResult::Pending)
-            .for_each(|it| it.fix = FixResult::Untried);
+            .filter(|it| it.follow_up.fix == FixResult::Pending)
+            .for_each(|it| it.follow_up.fix = FixResult::Untried);
     }
 }
 
@@ -280,16 +281,7 @@ impl<'a> Check<'a> {
 fn casts(project: &Project) -> Vec<Cast<'_>> {
     let operations = &project.operations;
     if let Some(replay) = &project.replay {
-        let named = |index: usize| {
-            let name = replay.operations.as_ref().map(|it| &it[index]);
-            operations.iter().find(|it| it.name.as_ref() == name).unwrap_or(&operations[0])
-        };
-        let cast = if replay.is_retry {
-            Cast::retry(project, named(0))
-        } else {
-            Cast::pair(project, [named(0), named(1)])
-        };
-        return vec![cast];
+        return vec![Cast::named(project, replay.operations.as_ref(), replay.is_retry)];
     }
     let mut casts = Vec::new();
     for operation in operations {
@@ -319,8 +311,10 @@ async fn warm_up_others(runners: &mut [Runner<'_>], baseline: &mut Baseline<'_>)
             runner.run(cast, &cast.starting_with(Role::B)).await?,
         ])
     });
-    for (role, run) in
-        try_join_all(runs).await?.iter().flat_map(|runs| Role::OPERATIONS.into_iter().zip(runs))
+    for (role, run) in try_join_all(runs)
+        .await?
+        .into_iter()
+        .flat_map(|runs| Role::OPERATIONS.into_iter().zip(runs))
     {
         if run.outcome.succeeded != baseline.starting_with(role).outcome.succeeded {
             return inconclusive(
@@ -328,7 +322,7 @@ async fn warm_up_others(runners: &mut [Runner<'_>], baseline: &mut Baseline<'_>)
                  another server. Omit --jobs",
             );
         }
-        baseline.judge.add(&run.plan, &run.outcome);
+        baseline.add_reference(run);
     }
     Ok(())
 }

@@ -8,27 +8,27 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        diagnosis::{anomaly, source_lines::SourceLines},
         judge::{
+            evidence::Examination,
             rules::Harm,
             verdict::{Severity, Verdict},
         },
-        proxy::gate::Step,
         run::{
-            actors::Conditions,
-            history::{Event, Run},
+            actors::{Conditions, Pace},
+            history::Run,
             ids::Role,
             plan::{Fault, FaultKind, Plan, TracedStep},
             replay_flag::Replay,
             runner::Runner,
+            step::Step,
         },
         search::{
-            confirmation::{self, Confirmation},
+            confirmation,
             explorer::{Depth, Explorer},
-            findings::{Finding, PairResult},
-            fix_trial::FixResult,
+            findings::PairResult,
+            serial_runs::sample,
         },
-        statement::parsed::{Interior, Kind, Label},
+        statement::parsed::{Kind, Label},
     },
     engine::{flags::seconds, inconclusive::Measured},
 };
@@ -52,9 +52,9 @@ impl Search<'_, '_> {
     /// `explores_pauses` is false if an earlier search has covered them.
     pub(crate) async fn run(&mut self, explores_pauses: bool) -> Measured<()> {
         let serial = &self.result.baseline.serial;
-        self.result.unentered = unentered(self.result.baseline.starting_with(Role::A)).collect();
+
         if let Some(run) = serial.iter().find(|it| it.outcome.violation.is_some()).cloned() {
-            return self.examine(&run, &Conditions::default()).await;
+            return self.examine(run, &Conditions::default()).await;
         }
         if let Some(replay) = &self.runners[0].project().replay
             && self.replay(replay).await?
@@ -74,7 +74,7 @@ impl Search<'_, '_> {
     fn is_out_of_time(&mut self) -> bool {
         let is_late =
             self.deadline.is_some_and(|it| Instant::now() >= it) && self.result.schedules() > 0;
-        self.result.is_out_of_time |= is_late;
+        self.result.progress.is_out_of_time |= is_late;
         is_late
     }
 
@@ -93,13 +93,13 @@ impl Search<'_, '_> {
                 if !run.is_complete() {
                     return Ok(false);
                 }
-                self.result.is_replay = true;
+                self.result.progress.is_replay = true;
                 match plan.pauses.len() {
-                    0 => self.result.faults = 1,
-                    pauses => self.result.coverage.run[pauses - 1] = 1,
+                    0 => self.result.progress.faults = 1,
+                    pauses => self.result.progress.coverage.run[pauses - 1] = 1,
                 }
             }
-            self.examine(&run, &conditions).await?;
+            self.examine(run, &conditions).await?;
             if !self.result.findings.is_empty() {
                 break;
             }
@@ -130,8 +130,8 @@ impl Search<'_, '_> {
     /// Runs the operation twice: once undisturbed, and then with each fault in the first run.
     async fn inject_faults(&mut self) -> Measured<()> {
         let twice = self.result.baseline.starting_with(Role::A).clone();
-        self.result.faults += 1;
-        self.examine(&twice, &Conditions::default()).await?;
+        self.result.progress.faults += 1;
+        self.examine(twice.clone(), &Conditions::default()).await?;
         let project = self.runners[0].project();
         let mut faults = faults(self.result.baseline.alone(Role::A));
         faults.retain(|fault| project.shard.owns(fault.step));
@@ -142,7 +142,7 @@ impl Search<'_, '_> {
                 break;
             }
             if number >= limit || self.is_out_of_time() {
-                self.result.faults_left_out += faults.len() - number;
+                self.result.progress.faults_left_out += faults.len() - number;
                 break;
             }
             self.runners[0].testbed.context.progress(format!(
@@ -154,10 +154,10 @@ impl Search<'_, '_> {
                 .run_under(&self.result.baseline.cast, &twice.plan, &conditions)
                 .await?;
             if run.is_complete() {
-                self.result.faults += 1;
-                self.examine(&run, &conditions).await?;
+                self.result.progress.faults += 1;
+                self.examine(run, &conditions).await?;
             } else {
-                self.result.faults_left_out += 1;
+                self.result.progress.faults_left_out += 1;
             }
         }
         Ok(())
@@ -175,7 +175,7 @@ impl Search<'_, '_> {
         let mut spent = Duration::ZERO;
         let mut attempts = 0;
         loop {
-            self.result.coverage = explorer.coverage();
+            self.result.progress.coverage = explorer.coverage();
             let depth = self.depth();
             let remaining = explorer.remaining(depth);
             if remaining == 0 || self.result.findings.len() >= FINDINGS_MAX || self.is_out_of_time()
@@ -200,10 +200,11 @@ impl Search<'_, '_> {
             spent += started.elapsed();
             for run in runs {
                 explorer.record(&run.plan, &pausable(&run, &steady), run.reached);
-                self.result.coverage = explorer.coverage();
+                self.result.progress.coverage = explorer.coverage();
                 if run.is_complete() {
-                    self.examine(&run, &Conditions::default()).await?;
-                    self.repeat_if_varying(&run.plan).await?;
+                    let plan = run.plan.clone();
+                    self.examine(run, &Conditions::default()).await?;
+                    self.repeat_if_varying(&plan).await?;
                 }
             }
         }
@@ -218,7 +219,7 @@ impl Search<'_, '_> {
         for _ in 1..rounds {
             if self.result.failures().next().is_none() && !self.is_out_of_time() {
                 let run = self.runners[0].run(&self.result.baseline.cast, plan).await?;
-                self.examine(&run, &Conditions::default()).await?;
+                self.examine(run, &Conditions::default()).await?;
             }
         }
         Ok(())
@@ -234,7 +235,7 @@ impl Search<'_, '_> {
     }
 
     fn show_progress(&self, remaining: usize, each: Option<Duration>) {
-        let done = self.result.coverage.run.iter().sum::<usize>();
+        let done = self.result.progress.coverage.run.iter().sum::<usize>();
         let names = self
             .result
             .baseline
@@ -263,54 +264,33 @@ impl Search<'_, '_> {
     }
 
     /// Judges a run, and records what is new and can be confirmed.
-    async fn examine(&mut self, run: &Run, conditions: &Conditions) -> Measured<()> {
+    async fn examine(&mut self, run: Run, conditions: &Conditions) -> Measured<()> {
+        let mut examination = Examination::new(run, self.result.schedules());
         let PairResult { baseline, findings, .. } = &mut *self.result;
         let known: Vec<&Harm> = findings.iter().map(|it| &it.harm).collect();
-        match confirmation::confirm(&mut self.runners[0], baseline, run, conditions, &known).await?
-        {
-            Confirmation::Cleared => self.result.conflicts.extend(run.conflicts()),
-            Confirmation::Confirmed(harms) => harms.into_iter().for_each(|it| self.add(it, run)),
-            Confirmation::Unrepeated(harm) => {
-                if self.runners[0].project().severity(harm.verdict) == Severity::Failure {
-                    self.result.unrepeated.get_or_insert_with(|| (harm, run.clone()));
-                }
-            }
-        }
-        self.result.stalled +=
-            usize::from(run.events.iter().any(|it| matches!(it, Event::Stalled(_))));
-        if self.result.unentered.is_empty() {
-            self.result.unentered.extend(unentered(run));
+        confirmation::investigate(
+            &mut self.runners[0],
+            baseline,
+            &mut examination,
+            conditions,
+            &known,
+        )
+        .await?;
+        for verdict in self.result.add_schedule(&examination) {
+            self.announce(verdict);
         }
         Ok(())
     }
 
-    fn add(&mut self, harm: Harm, run: &Run) {
-        let finding = Finding {
-            severity: self.runners[0].project().severity(harm.verdict),
-            run: run.clone(),
-            schedule_number: self.result.schedules(),
-            window_end: None,
-            diagnosis: anomaly::diagnose(
-                &harm,
-                run,
-                &self.result.baseline,
-                &self.runners[0].ignored,
-            ),
-            sources: SourceLines::default(),
-            fix: FixResult::Untried,
-            harm,
-        };
-        if finding.severity == Severity::Failure && !self.result.is_replay {
-            let names =
-                self.result.baseline.cast.names().map(|it| format!(" in {}", it.join(" and ")));
+    fn announce(&self, verdict: Verdict) {
+        let cast = &self.result.baseline.cast;
+        if cast.project.severity(verdict) == Severity::Failure && !self.result.progress.is_replay {
+            let names = cast.names().map(|names| format!(" in {}", names.join(" and ")));
             self.runners[0].testbed.context.notify(&format!(
-                "Found `{}`{}. The check goes on; Ctrl-C prints the report so far.",
-                finding.harm.verdict,
+                "Found `{verdict}`{}. The check goes on; Ctrl-C prints the report so far.",
                 names.unwrap_or_default()
             ));
         }
-        self.result.findings.push(finding);
-        self.result.findings.sort_by_key(|it| (it.severity, it.harm.verdict));
     }
 
     async fn compare_orders(&mut self) -> Measured<()> {
@@ -321,10 +301,10 @@ impl Search<'_, '_> {
                 return Ok(());
             }
             let plan = baseline.cast.starting_with(first);
-            baseline.sample(&mut self.runners[0], &plan, &Conditions::default()).await?;
+            sample(&mut self.runners[0], baseline, &plan, Pace::Usual).await?;
         }
-        if let Some(harm) = self.result.baseline.judge.order_dependence() {
-            self.add(harm, &self.result.baseline.starting_with(Role::B).clone());
+        if self.result.compare_orders() {
+            self.announce(Verdict::Order);
         }
         Ok(())
     }
@@ -361,19 +341,10 @@ impl Search<'_, '_> {
                 passing = middle;
             }
         }
-        finding.window_end = later.get(failing).map(|(_, step)| step.statement.text.clone());
+        finding.follow_up.window_end =
+            later.get(failing).map(|(_, step)| step.statement.text.clone());
         Ok(())
     }
-}
-
-/// The round trips of a run that commit on their own.
-fn unentered(run: &Run) -> impl Iterator<Item = String> {
-    let is_closed =
-        |it: &&Step| it.statement.interior == Interior::Closed && it.transaction.is_none();
-    let mut labels = BTreeSet::new();
-    let steps =
-        run.steps.iter().filter(is_closed).filter(move |it| labels.insert(it.statement.label()));
-    steps.map(|it| it.statement.text.clone())
 }
 
 /// The labels that the workers send in every serial run of both operations.

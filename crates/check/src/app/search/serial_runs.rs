@@ -1,135 +1,71 @@
 //! Runs two operations one after the other, to learn their correct outcomes.
 
-use std::collections::BTreeSet;
-
 use crate::{
     app::{
         judge::{
-            rules::{Harm, Judge},
-            verdict::Verdict,
+            baseline::Baseline,
+            repeatability::{self, are_alike},
         },
         run::{
-            actors::Conditions, background_work::Background, cast::Cast, history::Run, ids::Role,
-            plan::Plan, runner::Runner,
+            actors::{Conditions, Pace},
+            background_work::Background,
+            cast::Cast,
+            history::Run,
+            ids::Role,
+            plan::Plan,
+            runner::Runner,
         },
-        search::repeatability::{self, are_alike},
         testbed::failure_probe,
     },
     engine::inconclusive::{Inconclusive, Measured},
 };
 
-pub(crate) struct Baseline<'a> {
-    pub cast: Cast<'a>,
-    /// The first run of each order: A first, B first, A alone, B alone, and any others.
-    pub serial: Vec<Run>,
-    pub judge: Judge,
-    /// Whether the schedules in which B starts mirror those in which A does.
-    pub is_symmetric: bool,
-    /// Whether one schedule can pass in one run and fail in the next.
-    pub order_varies: bool,
-    /// Whether the operations store no time, so that their pace cannot change an outcome.
-    pub is_clock_free: bool,
-    /// The orders that were repeated at other paces, to see what a clock or chance can do.
-    pub varied: BTreeSet<Plan>,
-    /// Whether the orders of whole requests are among the references.
-    pub has_request_orders: bool,
-}
-
 /// The serial runs, or the one in which an operation ended as it should not, with that operation.
 type Repeated = Result<Vec<Run>, (Box<Run>, Role)>;
 
-impl<'a> Baseline<'a> {
-    pub(crate) async fn measure(runner: &mut Runner<'_>, cast: Cast<'a>) -> Measured<Self> {
-        let warm_up = warm_up(runner, &cast).await?;
-        let must_succeed = runner.project().operations.len() == 1;
-        if must_succeed && !warm_up.outcome.succeeded.contains(&Role::A) {
-            let reason = "the command failed without concurrency. It must succeed on the seed data";
-            return Err(runner.explain(reason, &warm_up, Role::A).await);
-        }
-        let first = first_sample(runner, &cast, &warm_up).await?;
-        let mut serial = serial_runs(runner, &cast, first, must_succeed).await?;
-        if let Err((run, _)) = &serial
-            && restart_from_now(runner, &warm_up, run)
-        {
-            let first = runner.run(&cast, &warm_up.plan).await?;
-            serial = serial_runs(runner, &cast, first, must_succeed).await?;
-        }
-        let mut serial = match serial {
-            Ok(serial) => serial,
-            Err((run, role)) => return Err(explain_unrepeatable(runner, &cast, &run, role).await),
-        };
-        let mut judge = Judge::default();
-        for run in &serial {
-            judge.add(&run.plan, &run.outcome);
-            learn_timing(runner, run);
-        }
-        let order_varies =
-            repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
-        let repeat = serial.pop();
-        let is_clock_free = !judge.references.iter().any(|it| it.pattern.has_time())
-            && repeat.as_ref().is_some_and(|it| repeatability::sends_no_time(&serial[0], it));
-        let is_symmetric = cast.has_one_operation()
-            && repeat.is_some_and(|it| repeatability::is_symmetric(&serial[0], &it, &serial[1]));
-        if cast.has_one_operation() && !cast.is_retry && serial[0].outcome.succeeded.len() == 2 {
-            failure_probe::require_failure(
-                &runner.testbed.commands,
-                &cast.operation(Role::A).action,
-            )
+pub(super) async fn measure<'a>(runner: &mut Runner<'_>, cast: Cast<'a>) -> Measured<Baseline<'a>> {
+    let warm_up = warm_up(runner, &cast).await?;
+    let must_succeed = runner.project().operations.len() == 1;
+    if must_succeed && !warm_up.outcome.succeeded.contains(&Role::A) {
+        let reason = "the command failed without concurrency. It must succeed on the seed data";
+        return Err(runner.explain(reason, &warm_up, Role::A).await);
+    }
+    let first = first_sample(runner, &cast, &warm_up).await?;
+    let mut serial = serial_runs(runner, &cast, first, must_succeed).await?;
+    if let Err((run, _)) = &serial
+        && restart_from_now(runner, &warm_up, run)
+    {
+        let first = runner.run(&cast, &warm_up.plan).await?;
+        serial = serial_runs(runner, &cast, first, must_succeed).await?;
+    }
+    let serial = match serial {
+        Ok(serial) => serial,
+        Err((run, role)) => return Err(explain_unrepeatable(runner, &cast, &run, role).await),
+    };
+    serial.iter().for_each(|run| learn_timing(runner, run));
+    let order_varies =
+        repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
+
+    if cast.has_one_operation() && !cast.is_retry && serial[0].outcome.succeeded.len() == 2 {
+        failure_probe::require_failure(&runner.testbed.commands, &cast.operation(Role::A).action)
             .await?;
-        }
-        Ok(Self {
-            cast,
-            serial,
-            judge,
-            is_symmetric,
-            order_varies,
-            is_clock_free,
-            varied: BTreeSet::new(),
-            has_request_orders: false,
-        })
     }
+    Ok(Baseline::new(cast, runner.ignored.clone(), serial, order_varies))
+}
 
-    /// The serial run of both operations in which this one comes first.
-    pub(crate) fn starting_with(&self, role: Role) -> &Run {
-        &self.serial[usize::from(role == Role::B)]
+/// Runs a serial order once more.
+pub(super) async fn sample(
+    runner: &mut Runner<'_>,
+    baseline: &mut Baseline<'_>,
+    plan: &Plan,
+    pace: Pace,
+) -> Measured<()> {
+    let conditions = Conditions { pace, ..Conditions::default() };
+    let run = runner.run_under(&baseline.cast, plan, &conditions).await?;
+    if run.is_complete() {
+        baseline.add_reference(run);
     }
-
-    pub(crate) fn alone(&self, role: Role) -> &Run {
-        &self.serial[2 + usize::from(role == Role::B)]
-    }
-
-    /// Runs a serial order once more. Returns whether its outcome is of a new kind.
-    pub(crate) async fn sample(
-        &mut self,
-        runner: &mut Runner<'_>,
-        plan: &Plan,
-        conditions: &Conditions,
-    ) -> Measured<bool> {
-        let run = runner.run_under(&self.cast, plan, conditions).await?;
-        Ok(run.is_complete() && self.judge.add(plan, &run.outcome))
-    }
-
-    /// What is wrong with a run, as far as the serial runs so far can tell.
-    pub(crate) fn harms(&self, run: &Run) -> Vec<Harm> {
-        if !self.cast.is_retry || !run.plan.pauses.is_empty() {
-            return self.judge.judge(&run.outcome);
-        }
-        let invariant = || {
-            self.judge.judge(&run.outcome).into_iter().find(|it| it.verdict == Verdict::Invariant)
-        };
-        self.judge
-            .judge_retry(&run.outcome, run.fault.is_some())
-            .or_else(invariant)
-            .into_iter()
-            .collect()
-    }
-
-    /// Whether a race could leave a trace.
-    pub(crate) fn has_effects(&self) -> bool {
-        // Two operations may cancel each other out, so the runs of one count too.
-        let mut outcomes = self.serial.iter().take(4).map(|it| &it.outcome);
-        outcomes.any(|it| it.effects().next().is_some() || !it.keys.is_empty())
-    }
+    Ok(())
 }
 
 /// Fills pools and caches, and learns what the user's processes do on their own.

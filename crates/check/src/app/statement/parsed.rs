@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use serde::{Deserialize, Serialize};
+
 use crate::{
     app::statement::{
         catalog::Catalog,
@@ -43,9 +45,10 @@ const STUB: &str = "outside calls";
 
 /// The most characters of a statement in a message.
 const TEXT_MAX: usize = 158;
+const SOURCE_MAX: usize = 64 << 10;
 
 /// Identifies a statement in every run, whatever its values.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Label(pub u32);
 
 /// The text of a statement, and the values of its parameters.
@@ -69,7 +72,7 @@ pub(crate) enum Kind {
 }
 
 /// How two copies of one round trip outside a transaction can race each other.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Interior {
     #[default]
     Atomic,
@@ -82,8 +85,25 @@ pub(crate) enum Interior {
     Closed,
 }
 
-#[derive(Debug, Clone, Default)]
+/// What a client sent. Everything else about a statement is derived from it.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+enum Source {
+    Sql(Vec<Query>),
+    /// One statement of a batch, with the label that it has there.
+    Part(Box<Self>, Label),
+    ImplicitCommit(Interior),
+    Redis(Command),
+    Call {
+        name: String,
+        text: String,
+    },
+}
+
+#[derive(Debug, Clone, Default, Serialize, Deserialize)]
+#[serde(into = "Option<Source>", from = "Option<Source>")]
 pub(crate) struct Statement {
+    /// Missing if it is too long to keep.
+    source: Option<Source>,
     pub kind: Kind,
     /// The same in every run.
     pub normalized: String,
@@ -107,7 +127,33 @@ pub(crate) struct Statement {
     pub defeats_undo_log: bool,
 }
 
+impl From<Statement> for Option<Source> {
+    fn from(statement: Statement) -> Self {
+        statement.source
+    }
+}
+
+/// The facts are missing until [`Statement::parsed_again`], which needs the catalog.
+impl From<Option<Source>> for Statement {
+    fn from(source: Option<Source>) -> Self {
+        Self { source, ..Self::default() }
+    }
+}
+
 impl Statement {
+    pub(crate) fn parsed_again(&self, dialect: Dialect, catalog: &Catalog) -> Self {
+        match &self.source {
+            None => self.clone(),
+            Some(Source::Sql(batch)) => Self::sql(batch, dialect, catalog),
+            Some(Source::Part(source, label)) => {
+                Self::from(Some(*source.clone())).parsed_again(dialect, catalog).labelled(*label)
+            }
+            Some(Source::ImplicitCommit(interior)) => Self::implicit_commit(*interior),
+            Some(Source::Redis(command)) => Self::redis(command),
+            Some(Source::Call { name, text }) => Self::call(name, text.clone()),
+        }
+    }
+
     /// Statements that a client sends at once.
     pub(crate) fn sql(batch: &[Query], dialect: Dialect, catalog: &Catalog) -> Self {
         let parsed: Vec<Sql<'_>> =
@@ -123,7 +169,9 @@ impl Statement {
         });
         let words = || parts.iter().flatten();
         let compact_text = display(true);
+        let length: usize = batch.iter().map(|(text, _)| text.len()).sum();
         let mut statement = Self {
+            source: (length <= SOURCE_MAX).then(|| Source::Sql(batch.to_vec())),
             kind: kinds().max().unwrap_or_default(),
             normalized: parsed.iter().map(Sql::normalized).collect::<Vec<_>>().join(" ; "),
             text: elide(&compact_text, TEXT_MAX),
@@ -185,7 +233,12 @@ impl Statement {
     pub(crate) fn implicit_commit(interior: Interior) -> Self {
         let label =
             if interior == Interior::CheckedWrite { "implicit commit" } else { "held commit" };
-        Self::plain(Kind::End, label.to_owned(), "COMMIT (implicit)".to_owned())
+        Self::plain(
+            Source::ImplicitCommit(interior),
+            Kind::End,
+            label.to_owned(),
+            "COMMIT (implicit)".to_owned(),
+        )
     }
 
     /// This statement as one of `batch`. The first that is a step has the label of the whole batch,
@@ -193,7 +246,12 @@ impl Statement {
     pub(crate) fn in_batch(self, batch: &mut Option<Self>) -> Self {
         let whole = batch.take_if(|_| self.kind >= Kind::Read);
         let label = whole.map_or_else(|| format!("batch {}", self.normalized), |it| it.normalized);
-        Self { label: Some(hash(&label)), ..self }
+        self.labelled(hash(&label))
+    }
+
+    fn labelled(self, label: Label) -> Self {
+        let source = self.source.map(|source| Source::Part(Box::new(source), label));
+        Self { source, label: Some(label), ..self }
     }
 
     pub(crate) fn redis(command: &Command) -> Self {
@@ -203,8 +261,12 @@ impl Statement {
         let key = key.split(|it: char| !it.is_alphanumeric());
         let key: Vec<&str> = key.filter(|word| !word.contains(char::is_numeric)).collect();
         let normalized = format!("redis {} {}", command.label(&[]), key.join(":"));
-        let mut statement =
-            Self::plain(Kind::Redis, normalized, format!("redis: {}", command.text));
+        let mut statement = Self::plain(
+            Source::Redis(command.clone()),
+            Kind::Redis,
+            normalized,
+            format!("redis: {}", command.text),
+        );
         for (name, key) in &command.keys {
             let footprint = &mut statement.footprint;
             let is_read = is_redis_read(name);
@@ -220,13 +282,15 @@ impl Statement {
 
     /// `name` is the same in every run, such as `POST /v1/charges`.
     pub(crate) fn call(name: &str, text: String) -> Self {
-        let mut statement = Self::plain(Kind::Call, format!("call {name}"), text);
+        let source = Source::Call { name: name.to_owned(), text: text.clone() };
+        let mut statement = Self::plain(source, Kind::Call, format!("call {name}"), text);
         statement.footprint.writes.insert(STUB, &BTreeSet::new());
         statement
     }
 
-    fn plain(kind: Kind, normalized: String, text: String) -> Self {
+    fn plain(source: Source, kind: Kind, normalized: String, text: String) -> Self {
         Self {
+            source: Some(source),
             kind,
             normalized,
             full_text: text.clone(),
@@ -492,10 +556,7 @@ mod tests {
 
     #[test]
     fn labels_stay_valid_for_replay() {
-        assert_eq!(
-            Statement::plain(Kind::Read, "a".to_owned(), String::new()).label(),
-            Label(0xe40c_292c)
-        );
+        assert_eq!(hash("a"), Label(0xe40c_292c));
         assert_eq!(
             statement("SELECT * FROM \"t\" WHERE a=1").normalized,
             "select * from t where a = ?"

@@ -1,9 +1,13 @@
 //! A server's answer to a step.
 
+use serde::{Deserialize, Serialize};
+
 use crate::{app::statement::sql_text::VALUE_MAX, engine::text::shorten};
 
 /// An error by which a database resolves a conflict.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::Display)]
+#[derive(
+    Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::Display, Serialize, Deserialize,
+)]
 pub(crate) enum Conflict {
     #[strum(to_string = "a deadlock")]
     Deadlock,
@@ -15,7 +19,7 @@ pub(crate) enum Conflict {
     LockTimeout,
 }
 
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Reply {
     /// There is nothing to say.
     #[default]

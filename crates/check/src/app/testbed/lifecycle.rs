@@ -17,11 +17,8 @@ use tokio::{
 
 use crate::{
     app::{
-        proxy::{
-            self, Protocol,
-            gate::{Gate, SessionId},
-        },
-        run::ids::Slot,
+        proxy::{self, Protocol, gate::Gate},
+        run::{ids::Slot, step::SessionId},
         statement::catalog::Catalog,
         testbed::{
             commands::{Commands, Identity, reserve_port},
@@ -45,7 +42,6 @@ use crate::{
     },
 };
 use locklab_embedded::{Embedded, EmbeddedError};
-use locklab_shop::backends::version::ServerVersion;
 
 /// How long the servers may take to notice that a client is gone.
 const DISCONNECT_TIMEOUT: Duration = Duration::from_secs(20);
@@ -64,7 +60,8 @@ pub(crate) struct Testbed<'a> {
     /// The relay in front of each application.
     pub relays: BTreeMap<Slot, SocketAddr>,
     pub seed: Option<Rc<Seed>>,
-    pub versions: Vec<ServerVersion>,
+    /// Of the database, and of Redis if it is installed.
+    pub versions: Vec<String>,
     /// The tables that the idle workers write.
     pub heartbeats: BTreeSet<String>,
     pub has_undo_log: bool,
@@ -119,17 +116,14 @@ impl<'a> Testbed<'a> {
         };
         let (server, redis_server) =
             try_join(Box::pin(start_database), Box::pin(start_redis)).await?;
-        let version = |backend, version: Option<&str>| ServerVersion {
-            backend,
-            version: version.unwrap_or("unknown").to_owned(),
-        };
+        let version = |version: Option<&str>| version.unwrap_or("unknown").to_owned();
         let external = context.external.as_ref().map(|it| it.version.as_str());
         let database = external.or_else(|| server.as_ref()?.process.version());
-        let mut versions = vec![version(project.db.into(), database)];
+        let mut versions = vec![version(database)];
         let mut redis = None;
         if let Some(server) = &redis_server {
             server.password().clone_into(&mut environment.redis_password);
-            versions.push(version("redis", server.version()));
+            versions.push(version(server.version()));
             let redis = redis.insert(RedisSeed::connect(server).await?);
             if let Some(seed) = &seed {
                 redis.load(&seed.redis()?).await?;

@@ -1,6 +1,7 @@
 //! When a run happened, and the times in its values.
 
 use nix::time::{ClockId, clock_gettime};
+use serde::{Deserialize, Serialize};
 
 use crate::engine::calendar::unix_time;
 
@@ -9,7 +10,7 @@ pub(super) const DAY: f64 = 86_400.0;
 const EPOCH_RANGE: f64 = 20.0 * 365.0 * DAY;
 
 /// In seconds. The start is a Unix time, because that is what the application stores.
-#[derive(Debug, Clone, Copy, Default)]
+#[derive(Debug, Clone, Copy, Default, Serialize, Deserialize)]
 pub(crate) struct Clock {
     pub start: f64,
     pub length: f64,

@@ -7,8 +7,7 @@ use tokio::time::{Duration, Instant};
 use super::{Actors, TICK};
 use crate::{
     app::{
-        proxy::gate::Stage,
-        run::{history::Event, ids::Slot},
+        run::{history::Event, ids::Slot, step::Stage},
         statement::parsed::{Kind, Label},
     },
     engine::{inconclusive::Measured, scheduler::State},

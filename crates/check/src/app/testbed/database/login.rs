@@ -9,7 +9,7 @@ pub(crate) const NAME: &str = "locklab";
 const MASK: &str = "***";
 const RESERVED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'_').remove(b'-').remove(b'.');
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Login {
     pub user: String,
     pub password: String,

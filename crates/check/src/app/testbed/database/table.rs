@@ -2,9 +2,11 @@
 
 use std::sync::Arc;
 
+use serde::{Deserialize, Serialize};
+
 pub(crate) type Row = Vec<Option<String>>;
 
-#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Column {
     pub name: String,
     pub is_key: bool,
@@ -13,7 +15,7 @@ pub(crate) struct Column {
     pub(super) is_generated: bool,
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Table {
     /// For display: without quotes, and without the default database and schema.
     pub name: String,
@@ -43,7 +45,7 @@ pub(crate) fn word(table: &str) -> String {
 }
 
 /// A row that the database has more or less often than the seed.
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Change {
     pub table: Arc<Table>,
     pub row: Row,

@@ -7,8 +7,7 @@ use crate::app::{
         pattern::{Pattern, Sample},
         record::Record,
     },
-    proxy::gate::Step,
-    run::{history::Run, ids::Role},
+    run::{history::Run, ids::Role, step::Step},
     statement::parsed::{Kind, Label},
 };
 

@@ -1,0 +1,93 @@
+//! The runs of one pair, in the order in which they were judged.
+
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
+use crate::app::{
+    judge::outcome::Outcome,
+    run::history::{Event, Run},
+};
+
+/// A schedule, with the replays that were made because it looked wrong.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Examination {
+    pub run: Run,
+    /// How many schedules of its pair had run, including this one.
+    pub number: usize,
+    pub replays: Vec<Run>,
+    /// Whether the replays had to wait for a job that this run had not waited for.
+    pub has_late_job: bool,
+    /// How many schedules it stands for. Of those that end alike, only one is saved.
+    pub count: usize,
+}
+
+impl Examination {
+    pub(crate) fn new(run: Run, number: usize) -> Self {
+        Self { run, number, replays: Vec::new(), has_late_job: false, count: 1 }
+    }
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) enum Entry {
+    /// A further run without concurrency.
+    Reference(Run),
+    Schedule(Examination),
+    /// The two serial orders were compared with each other.
+    Orders,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct Evidence {
+    /// The arguments of [`Baseline::new`](super::baseline::Baseline::new).
+    pub serial: Vec<Run>,
+    pub order_varies: bool,
+    pub entries: Vec<Entry>,
+    /// The index of the entry that stands for each kind of ending.
+    #[serde(skip)]
+    endings: BTreeMap<String, usize>,
+}
+
+impl Evidence {
+    pub(crate) fn new(serial: Vec<Run>, order_varies: bool) -> Self {
+        Self { serial, order_varies, entries: Vec::new(), endings: BTreeMap::new() }
+    }
+
+    /// Adds a schedule, or only counts it if an earlier one has ended alike.
+    pub(crate) fn add_schedule(&mut self, examination: &Examination) {
+        let next = self.entries.len();
+        let index = match examination.replays[..] {
+            [] => *self.endings.entry(ending(&examination.run)).or_insert(next),
+            _ => next,
+        };
+        match self.entries.get_mut(index) {
+            Some(Entry::Schedule(earlier)) => earlier.count += 1,
+            _ => self.entries.push(Entry::Schedule(examination.clone())),
+        }
+    }
+
+    pub(crate) fn runs_mut(&mut self) -> Vec<&mut Run> {
+        let mut runs = Vec::from_iter(&mut self.serial);
+        for entry in &mut self.entries {
+            match entry {
+                Entry::Reference(run) => runs.push(run),
+                Entry::Schedule(Examination { run, replays, .. }) => {
+                    runs.push(run);
+                    runs.extend(replays);
+                }
+                Entry::Orders => {}
+            }
+        }
+        runs
+    }
+}
+
+/// How a run has ended, without its values.
+fn ending(run: &Run) -> String {
+    let Outcome { succeeded, skipped, contended, errors, records, .. } = &run.outcome;
+    let has_waited = run.events.iter().any(|event| matches!(event, Event::Waited(_)));
+    let operations = (succeeded, skipped, contended, errors, run.conflicts());
+    let schedule =
+        (&run.plan.order, run.fault.map(|fault| fault.kind), has_waited, run.has_stalled());
+    format!("{operations:?} {schedule:?} {}", records.len())
+}

@@ -1,0 +1,109 @@
+//! One statement of an actor, with its reply, as the gate records it.
+
+use std::{
+    net::SocketAddr,
+    ops::{Index, IndexMut},
+};
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    app::{
+        run::ids::{Role, Slot},
+        statement::{
+            parsed::{Statement, is_redis_read},
+            reply::Reply,
+        },
+    },
+    engine::redis_command::KeyId,
+};
+
+/// How its server names a connection.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum SessionId {
+    Sql(u32),
+    Redis(SocketAddr),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) enum Stage {
+    Held,
+    Sent,
+    /// The reply is held, so that only one actor runs at a time.
+    Answered,
+    Delivered,
+}
+
+/// What a proxy does to a step, besides holding it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) enum Tampering {
+    /// Answers with an error that contains [`REJECTION`], and does not send the step.
+    Reject,
+    /// Sends the step, and closes the connection instead of replying.
+    LoseReply,
+    /// Closes the connection without sending the step, because its client was killed.
+    Discard,
+}
+
+/// The place of a step among those of its run, in the order in which they reached the gate.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub(crate) struct StepIndex(pub usize);
+
+impl Index<StepIndex> for Vec<Step> {
+    type Output = Step;
+
+    fn index(&self, StepIndex(index): StepIndex) -> &Step {
+        &self[index]
+    }
+}
+
+impl IndexMut<StepIndex> for Vec<Step> {
+    fn index_mut(&mut self, StepIndex(index): StepIndex) -> &mut Step {
+        &mut self[index]
+    }
+}
+
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct Step {
+    pub slot: Slot,
+    pub statement: Statement,
+    /// The statements that opened its transaction, if it is the first of it.
+    pub preamble: Vec<String>,
+    pub session: Option<SessionId>,
+    pub stage: Stage,
+    pub reply: Reply,
+    /// Identifies its transaction, if it has one.
+    pub transaction: Option<usize>,
+    /// The request that it belongs to, as an index into [`Traffic::exchanges`].
+    pub request: Option<usize>,
+    /// The Redis database that its connection has selected.
+    pub database: u8,
+    /// Whether a worker also sends it while it is idle. It then runs without a pause.
+    pub is_poll: bool,
+    pub tampering: Option<Tampering>,
+}
+
+impl Step {
+    pub(crate) fn role(&self) -> Role {
+        self.slot.role()
+    }
+
+    /// The first key of each of its Redis commands that may write.
+    pub(crate) fn written_keys(&self) -> impl Iterator<Item = KeyId> {
+        let writes = self.statement.commands.iter().filter(|(name, _)| !is_redis_read(name));
+        writes.map(|(_, key)| (self.database, key.clone()))
+    }
+
+    /// Whether it changed rows, keys or the outside world.
+    pub(crate) fn has_effect(&self) -> bool {
+        let is_answered =
+            self.stage >= Stage::Answered && self.tampering != Some(Tampering::Discard);
+        let may_return_zero = self
+            .statement
+            .commands
+            .iter()
+            .any(|(name, _)| name.contains("INCR") || name.contains("DECR") || name == "HSET");
+        let is_void = self.reply.is_error() || self.reply.is_empty() && !may_return_zero;
+        is_answered && self.statement.may_change() && !is_void
+    }
+}

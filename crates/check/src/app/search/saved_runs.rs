@@ -1,0 +1,117 @@
+//! Saves the runs of a check, and judges them again without a server. The format is only for
+//! Locklab's own tests.
+
+use std::{fs, path::Path};
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    app::{
+        judge::{
+            baseline::Baseline,
+            evidence::{Entry, Evidence},
+            observation,
+            verdict::Verdict,
+        },
+        project::{ignore::Ignored, settings::Project},
+        run::cast::Cast,
+        search::findings::{CheckResult, Finding, FollowUp, PairResult, Progress, TestbedFacts},
+        statement::catalog::Catalog,
+    },
+    engine::inconclusive::Measured,
+};
+
+#[derive(Serialize, Deserialize)]
+pub(crate) enum SavedCheck {
+    /// Why the application could not be checked.
+    Unchecked(String),
+    Checked(Box<SavedResult>),
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct SavedResult {
+    testbed: TestbedFacts,
+    catalog: Catalog,
+    pairs: Vec<SavedPair>,
+    unchecked: Vec<(SavedCast, String)>,
+    aborted: Option<String>,
+}
+
+/// The names of the operations, and whether B is a retry.
+type SavedCast = (Option<[String; 2]>, bool);
+
+#[derive(Serialize, Deserialize)]
+struct SavedPair {
+    cast: SavedCast,
+    progress: Progress,
+    evidence: Evidence,
+    /// Each with the verdict and the schedule number of its finding.
+    follow_ups: Vec<(Verdict, usize, FollowUp)>,
+}
+
+impl SavedCheck {
+    pub(crate) fn of(result: &CheckResult<'_>, catalog: Catalog) -> Self {
+        let cast = |cast: &Cast<'_>| (cast.names(), cast.is_retry);
+        let follow_up = |it: &Finding| (it.harm.verdict, it.schedule_number, it.follow_up.clone());
+        let pair = |pair: &PairResult<'_>| {
+            Some(SavedPair {
+                cast: cast(&pair.baseline.cast),
+                progress: pair.progress.clone(),
+                evidence: pair.baseline.evidence.clone()?,
+                follow_ups: pair.findings.iter().map(follow_up).collect(),
+            })
+        };
+        Self::Checked(Box::new(SavedResult {
+            testbed: result.testbed.clone(),
+            catalog,
+            pairs: result.pairs.iter().filter_map(pair).collect(),
+            unchecked: result.unchecked.iter().map(|(it, why)| (cast(it), why.clone())).collect(),
+            aborted: result.aborted.clone(),
+        }))
+    }
+
+    pub(crate) fn write(&self, path: &Path) -> Measured<()> {
+        Ok(fs::write(path, serde_json::to_vec(self)?)?)
+    }
+}
+
+impl SavedResult {
+    /// Parses, observes, judges and diagnoses the runs, as the check that made them did.
+    pub(crate) fn judge(self, project: &Project) -> CheckResult<'_> {
+        let Self { testbed, catalog, pairs, unchecked, aborted } = self;
+        let cast = |(names, is_retry): SavedCast| Cast::named(project, names.as_ref(), is_retry);
+        let ignored = Ignored::new(&project.ignore, testbed.heartbeats.clone());
+        let judge_pair = |mut saved: SavedPair| {
+            for run in saved.evidence.runs_mut() {
+                run.parse_again(project.db, &catalog);
+                run.outcome = observation::observe(run, &ignored);
+            }
+            let Evidence { serial, order_varies, entries, .. } = saved.evidence;
+            let baseline = Baseline::new(cast(saved.cast), ignored.clone(), serial, order_varies);
+            let mut pair = PairResult { progress: saved.progress, ..PairResult::new(baseline) };
+            for entry in entries {
+                match entry {
+                    Entry::Reference(run) => pair.baseline.add_reference(run),
+                    Entry::Schedule(examination) => drop(pair.add_schedule(&examination)),
+                    Entry::Orders => drop(pair.compare_orders()),
+                }
+            }
+            for (verdict, number, follow_up) in saved.follow_ups {
+                let is_same =
+                    |it: &&mut Finding| (it.harm.verdict, it.schedule_number) == (verdict, number);
+                if let Some(finding) = pair.findings.iter_mut().find(is_same) {
+                    finding.follow_up = follow_up;
+                }
+            }
+            pair
+        };
+        CheckResult {
+            project,
+            pairs: pairs.into_iter().map(judge_pair).collect(),
+            unchecked: unchecked.into_iter().map(|(it, reason)| (cast(it), reason)).collect(),
+            aborted,
+            timestamp: String::new(),
+            testbed,
+        }
+    }
+}
