@@ -67,14 +67,16 @@ pub(crate) async fn start(
             let session = Session::open(gate.clone(), slot);
             match accepted {
                 Ok(_) if connections.len() == CONNECTIONS_MAX => {
-                    session.record_violation(&format!(
+                    session.gate.record_violation(&format!(
                         "opened more than {CONNECTIONS_MAX} connections. Reduce its pool size"
                     ));
                 }
                 Ok((client, _)) => {
                     connections.spawn(serve(client, protocol.clone(), session));
                 }
-                Err(error) => return session.record_violation(&format!("cannot connect: {error}")),
+                Err(error) => {
+                    return session.gate.record_violation(&format!("cannot connect: {error}"));
+                }
             }
         }
     });
@@ -83,7 +85,7 @@ pub(crate) async fn start(
 
 async fn serve(client: TcpStream, protocol: Protocol, mut session: Session) {
     if let Err(Closed::Unsupported(description)) = relay(client, protocol, &mut session).await {
-        session.record_violation(&description);
+        session.gate.record_violation(&description);
     }
 }
 

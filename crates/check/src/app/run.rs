@@ -1,7 +1,7 @@
 //! Runs one schedule from the seed, and records what happened.
 
 pub(crate) mod actors;
-pub(crate) mod background_work;
+mod background_work;
 pub(crate) mod cast;
 pub(crate) mod exchange;
 pub(crate) mod history;

@@ -15,16 +15,18 @@ use crate::app::{
     run::{
         exchange::{Call, Exchange},
         ids::Slot,
-        step::{Step, StepIndex},
+        step::{SessionId, Stage, Step, StepIndex, Tampering},
     },
     statement::{
         catalog::Catalog,
         parsed::{Kind, Label},
+        reply::Reply,
     },
 };
 
 /// The most statements of one run.
-pub(crate) const STEPS_MAX: usize = 10_000;
+const STEPS_MAX: usize = 10_000;
+const COOKIES_MAX: usize = 100;
 /// Identifies Locklab's own error in a stack trace.
 pub(crate) const REJECTION: &str = "locklab_source_probe";
 
@@ -78,7 +80,7 @@ pub(crate) struct Traffic {
     /// The database server, which moves when it is restored from a copy.
     pub database: Option<SocketAddr>,
     /// Counts the runs. A step of an earlier run is no longer held.
-    pub run: usize,
+    run: usize,
     /// Counts how often the applications were stopped.
     pub generation: usize,
     pub clients: EnumMap<Slot, Client>,
@@ -93,32 +95,349 @@ pub(crate) struct Traffic {
     pub background: BTreeSet<Label>,
     pub polls: Polls,
     /// Counts the transactions.
-    pub transactions: usize,
+    transactions: usize,
     /// How many clients have logged in to the database.
     pub logins: usize,
     /// The database may still hold the locks of these sessions.
-    pub closed: Vec<u32>,
+    closed: Vec<u32>,
     /// Whether a client has disconnected when it was offered no TLS.
     pub has_refused_plaintext: bool,
     /// What a client did that cannot be checked.
     pub violation: Option<String>,
 }
 
-pub(crate) type Gate = watch::Sender<Traffic>;
+/// Anyone may read the traffic, but only these methods change it. A step is *held*, *sent*,
+/// *answered* and *delivered*, in that order.
+#[derive(Clone, Default)]
+pub(crate) struct Gate(watch::Sender<Traffic>);
+
+/// Refers to a step or a request, and is void once its run has ended.
+#[derive(Clone, Copy)]
+pub(super) struct Ticket<Index> {
+    run: usize,
+    index: Index,
+}
 
 /// What becomes of a statement at the gate.
+#[derive(Default)]
 pub(super) enum Admission {
-    /// It is held, as the step with this index in this run.
-    Step(usize, StepIndex),
+    Held(Ticket<StepIndex>),
     /// It passes, and is in the idle log.
     Idle,
+    #[default]
     Free,
     /// An application of this generation looks for a job that is meant for the workers.
     Parked(usize),
 }
 
+impl Gate {
+    pub(crate) fn borrow(&self) -> watch::Ref<'_, Traffic> {
+        self.0.borrow()
+    }
+
+    pub(crate) fn subscribe(&self) -> watch::Receiver<Traffic> {
+        self.0.subscribe()
+    }
+
+    /// Wakes the subscribers for a change elsewhere, such as the exit of a process.
+    pub(crate) fn notify(&self) {
+        self.update(|_| {});
+    }
+
+    fn update<T: Default>(&self, update: impl FnOnce(&mut Traffic) -> T) -> T {
+        let mut result = T::default();
+        self.0.send_modify(|traffic| result = update(traffic));
+        result
+    }
+
+    /// For a change that no subscriber waits for.
+    fn update_silently(&self, update: impl FnOnce(&mut Traffic)) {
+        self.0.send_if_modified(|traffic| {
+            update(traffic);
+            false
+        });
+    }
+}
+
+/// The stages of a step.
+impl Gate {
+    pub(super) fn hold(&self, step: Step) -> Admission {
+        self.update(|traffic| traffic.admit(step))
+    }
+
+    /// Lets the proxy send a held step to its server.
+    pub(crate) fn send(&self, index: StepIndex) {
+        self.update(|traffic| {
+            let step = &mut traffic.steps[index];
+            step.stage = step.stage.max(Stage::Sent);
+        });
+    }
+
+    /// Records the server's reply, which stays held.
+    pub(super) fn answer(
+        &self,
+        ticket: Ticket<StepIndex>,
+        reply: Reply,
+        transaction: Option<usize>,
+    ) {
+        self.update(|traffic| {
+            let step = (traffic.run == ticket.run).then(|| &mut traffic.steps[ticket.index]);
+            if let Some(step) = step.filter(|step| step.stage < Stage::Answered) {
+                step.reply = reply;
+                step.transaction = transaction;
+                step.stage = Stage::Answered;
+            }
+        });
+    }
+
+    /// Lets a slot's clients see their replies, except those of the `unseen` steps. Returns the steps.
+    pub(crate) fn deliver(&self, slot: Slot, unseen: &[StepIndex]) -> Vec<StepIndex> {
+        let mut delivered = Vec::new();
+        self.0.send_if_modified(|traffic| {
+            for (index, step) in (0..).map(StepIndex).zip(&mut traffic.steps) {
+                if step.slot == slot && step.stage == Stage::Answered && !unseen.contains(&index) {
+                    step.stage = Stage::Delivered;
+                    delivered.push(index);
+                }
+            }
+            !delivered.is_empty()
+        });
+        delivered
+    }
+
+    pub(crate) fn tamper(&self, index: StepIndex, tampering: Tampering) {
+        self.update(|traffic| traffic.steps[index].tampering = Some(tampering));
+    }
+
+    /// Ends the steps of a slot whose process was killed. The held ones are never sent.
+    pub(crate) fn discard(&self, slot: Slot) {
+        self.update(|traffic| {
+            traffic.clients[slot].is_scheduled = false;
+            let own = traffic.steps.iter_mut().filter(|step| step.slot == slot);
+            for step in own.filter(|step| step.stage < Stage::Delivered) {
+                step.tampering = Some(Tampering::Discard);
+                step.stage = Stage::Delivered;
+            }
+        });
+    }
+
+    /// Waits until a step has come this far, or its run has ended.
+    pub(super) async fn reach(&self, ticket: Ticket<StepIndex>, stage: Stage) {
+        let is_reached =
+            |traffic: &Traffic| traffic.step(ticket).is_none_or(|step| step.stage >= stage);
+        self.subscribe().wait_for(is_reached).await.ok();
+    }
+}
+
+/// The course of a run.
+impl Gate {
+    /// Forgets what the last run sent.
+    pub(crate) fn begin_run(&self) {
+        self.update(|traffic| {
+            traffic.exchanges.clear();
+            traffic.calls.clear();
+            traffic.clients.values_mut().for_each(|client| client.cookies.clear());
+        });
+    }
+
+    pub(crate) fn set_preparing(&self, slot: Slot, is_preparing: bool) {
+        self.update(|traffic| traffic.clients[slot].is_preparing = is_preparing);
+    }
+
+    pub(crate) fn copy_cookies(&self, from: Slot, to: Slot) {
+        self.update(|traffic| traffic.clients[to].cookies = traffic.clients[from].cookies.clone());
+    }
+
+    /// Holds the statements of a slot from now on.
+    pub(crate) fn schedule(&self, slot: Slot) {
+        self.update(|traffic| traffic.clients[slot].is_scheduled = true);
+    }
+
+    /// Stops holding the statements of a slot, unless it has a step in progress, or a transaction that
+    /// is awaited. Returns whether it did.
+    pub(crate) fn try_unschedule(&self, slot: Slot, awaits_transactions: bool) -> bool {
+        self.0.send_if_modified(|traffic| {
+            // A blocking command that outlives the request belongs to a consumer in the background.
+            let is_pending =
+                |step: &Step| step.stage < Stage::Delivered && !step.statement.is_blocking();
+            let has_step = traffic.steps.iter().any(|step| step.slot == slot && is_pending(step));
+            let client = &mut traffic.clients[slot];
+            client.is_scheduled = has_step || awaits_transactions && client.transactions > 0;
+            !client.is_scheduled
+        })
+    }
+
+    /// Releases whatever is held, and returns the steps and the requests of the run.
+    pub(crate) fn end_run(&self) -> (Vec<Step>, Vec<Exchange>) {
+        self.update(|traffic| {
+            traffic.run += 1;
+            traffic.clients.values_mut().for_each(|client| client.is_scheduled = false);
+            (mem::take(&mut traffic.steps), mem::take(&mut traffic.exchanges))
+        })
+    }
+
+    /// Notes that the processes of these slots were killed.
+    pub(crate) fn record_stop(&self, slots: &[Slot]) {
+        self.update(|traffic| {
+            traffic.generation += 1;
+            slots.iter().for_each(|slot| traffic.clients[*slot].accepted = 0);
+        });
+    }
+
+    /// Clears what a run that failed halfway has left.
+    pub(crate) fn recover(&self) {
+        self.update(|traffic| {
+            traffic.violation = None;
+            traffic.clients.values_mut().for_each(|client| client.is_preparing = false);
+        });
+    }
+
+    /// The database sessions that have closed since the last call.
+    pub(crate) fn take_closed(&self) -> Vec<u32> {
+        self.update(|traffic| mem::take(&mut traffic.closed))
+    }
+}
+
+/// What the testbed learns or decides between runs.
+impl Gate {
+    pub(crate) fn set_database(&self, address: SocketAddr) {
+        self.update(|traffic| traffic.database = Some(address));
+    }
+
+    pub(crate) fn set_catalog(&self, catalog: Catalog) {
+        self.update(|traffic| traffic.catalog = Some(Arc::new(catalog)));
+    }
+
+    pub(crate) fn set_polls(&self, polls: Polls) {
+        self.update(|traffic| traffic.polls = polls);
+    }
+
+    pub(crate) fn set_rewrite(&self, rewrite: Option<Rewrite>) {
+        self.update(|traffic| traffic.rewrite = rewrite);
+    }
+
+    pub(crate) fn add_background(&self, labels: &BTreeSet<Label>) {
+        self.update(|traffic| traffic.background.extend(labels));
+    }
+
+    /// Forgets what the applications have sent outside of an operation, except for their polls.
+    pub(crate) fn forget_idle_statements(&self) {
+        self.update(|traffic| {
+            traffic.application_idle.0.retain(|label, _| traffic.background.contains(label));
+        });
+    }
+}
+
+/// What the proxies report.
+impl Gate {
+    pub(super) fn record_connect(&self, slot: Slot) {
+        self.update(|traffic| {
+            traffic.clients[slot].connections += 1;
+            traffic.clients[slot].accepted += 1;
+        });
+    }
+
+    pub(super) fn record_disconnect(&self, slot: Slot, session: Option<SessionId>) {
+        self.update(|traffic| {
+            traffic.clients[slot].connections -= 1;
+            if let Some(SessionId::Sql(id)) = session.filter(|_| traffic.closed.len() < STEPS_MAX) {
+                traffic.closed.push(id);
+            }
+        });
+    }
+
+    pub(super) fn record_login(&self) {
+        self.update(|traffic| traffic.logins += 1);
+    }
+
+    pub(super) fn record_refused_plaintext(&self) {
+        self.update(|traffic| traffic.has_refused_plaintext = true);
+    }
+
+    /// `description` completes "the application …".
+    pub(super) fn record_violation(&self, description: &str) {
+        self.update(|traffic| {
+            traffic.violation.get_or_insert_with(|| format!("the application {description}"));
+        });
+    }
+
+    pub(super) fn record_idle_reply(&self, slot: Slot, label: Label, reply: &Reply) {
+        self.update(|traffic| traffic.idle_log(slot).record_reply(label, reply));
+    }
+
+    pub(super) fn new_transaction_id(&self) -> usize {
+        self.update_silently(|traffic| traffic.transactions += 1);
+        self.borrow().transactions
+    }
+
+    pub(super) fn count_transaction(&self, slot: Slot, is_open: bool) {
+        self.update(|traffic| count(&mut traffic.clients[slot].transactions, is_open));
+    }
+
+    pub(super) fn count_blocked(&self, slot: Slot, is_blocked: bool) {
+        self.update(|traffic| count(&mut traffic.clients[slot].blocked, is_blocked));
+    }
+
+    /// `None` for a request of `prepare`, which is not recorded.
+    pub(super) fn begin_exchange(&self, exchange: Exchange) -> Option<Ticket<usize>> {
+        self.update(|traffic| {
+            let ticket = Ticket { run: traffic.run, index: traffic.exchanges.len() };
+            let is_recorded =
+                !traffic.clients[exchange.slot].is_preparing && ticket.index < STEPS_MAX;
+            traffic.exchanges.extend(is_recorded.then_some(exchange));
+            is_recorded.then_some(ticket)
+        })
+    }
+
+    pub(super) fn update_exchange(
+        &self,
+        ticket: Option<Ticket<usize>>,
+        update: impl FnOnce(&mut Exchange),
+    ) {
+        self.update_silently(|traffic| {
+            let ticket = ticket.filter(|ticket| ticket.run == traffic.run);
+            ticket.and_then(|ticket| traffic.exchanges.get_mut(ticket.index)).map(update);
+        });
+    }
+
+    /// Only the cookies that `prepare` gets are kept.
+    pub(super) fn keep_cookies(&self, slot: Slot, cookies: impl Iterator<Item = (String, String)>) {
+        self.update_silently(|traffic| {
+            let client = &mut traffic.clients[slot];
+            if client.is_preparing && client.cookies.len() < COOKIES_MAX {
+                client.cookies.extend(cookies);
+            }
+        });
+    }
+
+    /// Records an outside call, unless it repeats an idempotency key. It then returns the first call.
+    pub(super) fn record_call(&self, call: &Call) -> Option<Call> {
+        self.update(|traffic| {
+            let key = &call.idempotency_key;
+            let first = traffic
+                .calls
+                .iter()
+                .find(|other| key.is_some() && other.idempotency_key == *key)
+                .cloned();
+            if first.is_none() && traffic.calls.len() < STEPS_MAX {
+                traffic.calls.push(call.clone());
+            }
+            first
+        })
+    }
+}
+
+fn count(counter: &mut usize, is_up: bool) {
+    *counter = if is_up { *counter + 1 } else { *counter - 1 };
+}
+
 impl Traffic {
-    pub(super) fn admit(&mut self, mut step: Step) -> Admission {
+    /// `None` once its run has ended.
+    pub(super) fn step(&self, ticket: Ticket<StepIndex>) -> Option<&Step> {
+        (self.run == ticket.run).then(|| &self.steps[ticket.index])
+    }
+
+    fn admit(&mut self, mut step: Step) -> Admission {
         let label = step.statement.label();
         let client = &self.clients[step.slot];
         let is_worker = step.slot.is_worker();
@@ -147,7 +466,7 @@ impl Traffic {
             is_worker && (self.polls.labels.contains(&label) || step.statement.is_blocking());
         step.request = self.exchanges.iter().rposition(|it| it.slot == step.slot);
         self.steps.push(step);
-        Admission::Step(self.run, StepIndex(self.steps.len() - 1))
+        Admission::Held(Ticket { run: self.run, index: StepIndex(self.steps.len() - 1) })
     }
 
     /// Whether an application's statement looks for a job that is meant for the workers.
@@ -164,14 +483,7 @@ impl Traffic {
             || is_background && statement.kind != Kind::End && self.polls.fetches.contains(&label)
     }
 
-    pub(super) fn idle_log(&mut self, slot: Slot) -> &mut IdleLog {
+    fn idle_log(&mut self, slot: Slot) -> &mut IdleLog {
         if slot.is_operation() { &mut self.application_idle } else { &mut self.worker_idle }
-    }
-
-    /// Releases whatever is held, and returns the steps of the run.
-    pub(crate) fn end_run(&mut self) -> Vec<Step> {
-        self.run += 1;
-        self.clients.values_mut().for_each(|client| client.is_scheduled = false);
-        mem::take(&mut self.steps)
     }
 }

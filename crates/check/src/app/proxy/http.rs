@@ -16,10 +16,7 @@ use tokio::net::TcpStream;
 
 use crate::{
     app::{
-        proxy::{
-            gate::{Gate, STEPS_MAX},
-            session::Session,
-        },
+        proxy::{gate::Gate, session::Session},
         run::{exchange::Exchange, ids::Slot},
     },
     engine::{resp::Closed, text::shorten},
@@ -27,7 +24,6 @@ use crate::{
 
 /// How much of a response is kept. An error page with a stack trace is long.
 const BODY_MAX: usize = 512 << 10;
-const COOKIES_MAX: usize = 100;
 
 pub(super) async fn relay(
     client: TcpStream,
@@ -79,7 +75,13 @@ where
         headers.entry(header::COOKIE).or_insert(cookies);
     }
     let line = shorten(&format!("{} {}", request.method(), request.uri()), 200);
-    let record = Record::begin(gate, slot, line);
+    let ticket = gate.begin_exchange(Exchange {
+        slot,
+        request: line,
+        status: None,
+        is_dropped: false,
+        body: Vec::new(),
+    });
     let response = async {
         let stream = TcpStream::connect(app).await?;
         stream.set_nodelay(true).ok();
@@ -90,12 +92,16 @@ where
         tokio::spawn(connection);
         sender.send_request(request).await.map_err(io::Error::other)
     };
-    let response = response.await.inspect_err(|_| record.update(|it| it.is_dropped = true))?;
-    record.update(|it| it.status = Some(response.status().as_u16()));
-    record.keep_cookies(response.headers());
+    let response = response
+        .await
+        .inspect_err(|_| gate.update_exchange(ticket, |exchange| exchange.is_dropped = true))?;
+    gate.update_exchange(ticket, |exchange| exchange.status = Some(response.status().as_u16()));
+    gate.keep_cookies(slot, new_cookies(response.headers()));
     let keep = move |frame: Frame<Bytes>| {
         let data = frame.data_ref().map_or(&[][..], |it| it);
-        record.update(|it| it.body.extend(data.iter().take(BODY_MAX - it.body.len())));
+        gate.update_exchange(ticket, |Exchange { body, .. }| {
+            body.extend(data.iter().take(BODY_MAX - body.len()))
+        });
         frame
     };
     Ok(response.map(|body| body.map_frame(keep)))
@@ -108,54 +114,8 @@ fn cookie_header(gate: &Gate, slot: Slot) -> Option<HeaderValue> {
     HeaderValue::from_str(&text).ok().filter(|it| !it.is_empty())
 }
 
-/// Where a response is recorded.
-struct Record {
-    gate: Gate,
-    slot: Slot,
-    run: usize,
-    /// `None` for a request of `prepare`.
-    index: Option<usize>,
-}
-
-impl Record {
-    fn begin(gate: Gate, slot: Slot, request: String) -> Self {
-        let mut index = None;
-        gate.send_modify(|it| {
-            if !it.clients[slot].is_preparing && it.exchanges.len() < STEPS_MAX {
-                index = Some(it.exchanges.len());
-                let body = Vec::new();
-                it.exchanges.push(Exchange {
-                    slot,
-                    request,
-                    status: None,
-                    is_dropped: false,
-                    body,
-                });
-            }
-        });
-        let run = gate.borrow().run;
-        Self { gate, slot, run, index }
-    }
-
-    fn update(&self, update: impl FnOnce(&mut Exchange)) {
-        self.gate.send_if_modified(|it| {
-            let index = self.index.filter(|_| it.run == self.run);
-            index.and_then(|index| it.exchanges.get_mut(index)).map(update);
-            false
-        });
-    }
-
-    fn keep_cookies(&self, headers: &HeaderMap) {
-        let values = headers.get_all(header::SET_COOKIE).iter().filter_map(|it| it.to_str().ok());
-        let cookies = values.filter_map(|it| it.split(';').next()?.split_once('='));
-        self.gate.send_if_modified(|it| {
-            let client = &mut it.clients[self.slot];
-            if client.is_preparing && client.cookies.len() < COOKIES_MAX {
-                let owned =
-                    |(name, value): (&str, &str)| (name.trim().to_owned(), value.to_owned());
-                client.cookies.extend(cookies.map(owned));
-            }
-            false
-        });
-    }
+fn new_cookies(headers: &HeaderMap) -> impl Iterator<Item = (String, String)> {
+    let values = headers.get_all(header::SET_COOKIE).iter().filter_map(|it| it.to_str().ok());
+    let cookies = values.filter_map(|it| it.split(';').next()?.split_once('='));
+    cookies.map(|(name, value)| (name.trim().to_owned(), value.to_owned()))
 }

@@ -94,7 +94,7 @@ impl Relay<'_> {
         self.session.identify(SessionId::Sql(id.ok_or(Closed::Disconnected)?));
         let mut login = self.client.next(packet_length).await.unwrap_or_default();
         let Some(capabilities) = packets::edit_login(&mut login) else {
-            self.session.record_refused_plaintext();
+            self.session.gate.record_refused_plaintext();
             return Err(Closed::Disconnected);
         };
         self.capabilities = capabilities;
@@ -118,7 +118,7 @@ impl Relay<'_> {
                 }
             }
         }
-        self.session.record_login();
+        self.session.gate.record_login();
         Ok(())
     }
 

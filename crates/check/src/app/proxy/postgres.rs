@@ -112,7 +112,7 @@ impl Relay<'_> {
         }
         let is_handshake = startup.as_ref().is_ok_and(|it| it.len() == 1);
         if is_handshake || wants_tls && startup.is_err() {
-            self.session.record_refused_plaintext();
+            self.session.gate.record_refused_plaintext();
             return Ok(());
         }
         self.server.send(&startup?).await;
@@ -130,7 +130,7 @@ impl Relay<'_> {
                     self.session.identify(SessionId::Sql(id));
                 }
                 [b'Z', ..] => {
-                    self.session.record_login();
+                    self.session.gate.record_login();
                     return self
                         .raise_isolation("SET default_transaction_isolation = serializable")
                         .await;

@@ -4,7 +4,7 @@ use std::{mem, net::SocketAddr, sync::Arc};
 
 use crate::{
     app::{
-        proxy::gate::{Admission, Gate, Rewrite, STEPS_MAX, Traffic},
+        proxy::gate::{Admission, Gate, Rewrite, Ticket},
         run::{
             ids::Slot,
             step::{SessionId, Stage, Step, StepIndex, Tampering},
@@ -34,8 +34,8 @@ pub(crate) struct Session {
     has_steps: bool,
     is_blocked: bool,
     preamble: Vec<String>,
-    /// The run and the index of the step in progress.
-    step: Option<(usize, StepIndex)>,
+    /// The step in progress.
+    step: Option<Ticket<StepIndex>>,
     /// The label of the statement in progress, if that is in the idle log.
     idle_label: Option<Label>,
 }
@@ -43,10 +43,7 @@ pub(crate) struct Session {
 impl Session {
     pub(crate) fn open(gate: Gate, slot: Option<Slot>) -> Self {
         if let Some(slot) = slot {
-            gate.send_modify(|it| {
-                it.clients[slot].connections += 1;
-                it.clients[slot].accepted += 1;
-            });
+            gate.record_connect(slot);
         }
         Self {
             gate,
@@ -68,20 +65,6 @@ impl Session {
 
     pub(crate) fn database_server(&self) -> Option<SocketAddr> {
         self.gate.borrow().database
-    }
-
-    pub(crate) fn record_login(&self) {
-        self.gate.send_modify(|it| it.logins += 1);
-    }
-
-    pub(crate) fn record_refused_plaintext(&self) {
-        self.gate.send_modify(|it| it.has_refused_plaintext = true);
-    }
-
-    pub(crate) fn record_violation(&self, description: &str) {
-        self.gate.send_modify(|it| {
-            it.violation.get_or_insert_with(|| format!("the application {description}"));
-        });
     }
 
     pub(crate) fn in_transaction(&self) -> bool {
@@ -137,10 +120,8 @@ impl Session {
             is_poll: false,
             tampering: None,
         };
-        let mut admission = Admission::Free;
-        self.gate.send_modify(|it| admission = it.admit(step));
-        match admission {
-            Admission::Step(run, index) => self.step = Some((run, index)),
+        match self.gate.hold(step) {
+            Admission::Held(ticket) => self.step = Some(ticket),
             Admission::Idle => self.idle_label = Some(label),
             Admission::Free => {}
             Admission::Parked(generation) => {
@@ -180,25 +161,17 @@ impl Session {
         let is_lost = self.must(Tampering::LoseReply);
         self.count_transaction(in_transaction && (self.has_steps || self.is_pausable()));
         self.count_blocked(false);
-        let idle = self.slot.zip(self.idle_label.take());
-        let mut transaction = self.transaction;
-        self.gate.send_if_modified(|it| {
-            if in_transaction && transaction.is_none() {
-                it.transactions += 1;
-                transaction = Some(it.transactions);
-            }
-            if let Some((slot, label)) = idle {
-                it.idle_log(slot).record_reply(label, &reply);
-            }
-            idle.is_some()
-        });
+        if let Some((slot, label)) = self.slot.zip(self.idle_label.take()) {
+            self.gate.record_idle_reply(slot, label, &reply);
+        }
+        let transaction =
+            self.transaction.or_else(|| in_transaction.then(|| self.gate.new_transaction_id()));
         self.transaction = transaction.filter(|_| in_transaction);
-        self.update_step(|step| {
-            let has_committed = step.statement.interior == Interior::Closed && !in_transaction;
-            step.transaction = transaction.filter(|_| !has_committed);
-            step.reply = reply;
-            step.stage = Stage::Answered;
-        });
+        if let Some(ticket) = self.step {
+            let has_committed =
+                !in_transaction && self.inspect(|step| step.statement.interior == Interior::Closed);
+            self.gate.answer(ticket, reply, transaction.filter(|_| !has_committed));
+        }
         self.reach(Stage::Delivered).await;
         self.step = None;
         if is_lost { Err(Closed::Disconnected) } else { Ok(()) }
@@ -207,60 +180,42 @@ impl Session {
     fn count_transaction(&mut self, has_steps: bool) {
         let had_steps = mem::replace(&mut self.has_steps, has_steps);
         if let Some(slot) = self.slot.filter(|_| had_steps != has_steps) {
-            self.gate.send_modify(|it| count(&mut it.clients[slot].transactions, has_steps));
+            self.gate.count_transaction(slot, has_steps);
         }
     }
 
     fn count_blocked(&mut self, is_blocked: bool) {
         let was_blocked = mem::replace(&mut self.is_blocked, is_blocked);
         if let Some(slot) = self.slot.filter(|_| was_blocked != is_blocked) {
-            self.gate.send_modify(|it| count(&mut it.clients[slot].blocked, is_blocked));
+            self.gate.count_blocked(slot, is_blocked);
         }
     }
 
     fn inspect(&self, test: impl FnOnce(&Step) -> bool) -> bool {
         let traffic = self.gate.borrow();
-        self.step.is_some_and(|(run, index)| traffic.run == run && test(&traffic.steps[index]))
-    }
-
-    fn update_step(&self, update: impl FnOnce(&mut Step)) {
-        if let Some((run, index)) = self.step {
-            self.gate.send_modify(|it| {
-                if it.run == run {
-                    update(&mut it.steps[index]);
-                }
-            });
-        }
+        self.step.and_then(|ticket| traffic.step(ticket)).is_some_and(test)
     }
 
     async fn reach(&self, stage: Stage) {
-        if let Some((run, index)) = self.step {
-            let is_reached = |it: &Traffic| it.run != run || it.steps[index].stage >= stage;
-            self.gate.subscribe().wait_for(is_reached).await.ok();
+        if let Some(ticket) = self.step {
+            self.gate.reach(ticket, stage).await;
         }
     }
-}
-
-fn count(counter: &mut usize, is_up: bool) {
-    *counter = if is_up { *counter + 1 } else { *counter - 1 };
 }
 
 impl Drop for Session {
     fn drop(&mut self) {
-        self.update_step(|step| {
-            if step.stage < Stage::Answered {
-                step.reply = Reply::error("the connection was closed", None);
-            }
-            step.stage = step.stage.max(Stage::Answered);
-        });
+        if let Some(ticket) = self.step {
+            self.gate.answer(
+                ticket,
+                Reply::error("the connection was closed", None),
+                self.transaction,
+            );
+        }
         self.count_transaction(false);
         self.count_blocked(false);
-        let Some(slot) = self.slot else { return };
-        self.gate.send_modify(|it| {
-            it.clients[slot].connections -= 1;
-            if let Some(SessionId::Sql(id)) = self.id.filter(|_| it.closed.len() < STEPS_MAX) {
-                it.closed.push(id);
-            }
-        });
+        if let Some(slot) = self.slot {
+            self.gate.record_disconnect(slot, self.id);
+        }
     }
 }

@@ -15,10 +15,7 @@ use tokio::net::TcpStream;
 
 use crate::{
     app::{
-        proxy::{
-            gate::{REJECTION, STEPS_MAX},
-            session::Session,
-        },
+        proxy::{gate::REJECTION, session::Session},
         run::{
             exchange::{Call, Channel},
             step::Tampering,
@@ -172,22 +169,19 @@ fn masked_value(value: &Value) -> String {
 
 /// Records a call, unless it repeats an idempotency key: that gets the first response again.
 pub(super) fn record(session: &Session, call: Call) -> ((u16, String), Reply) {
-    let mut result = (call.response.clone(), Reply::Value(call.response.0.to_string()));
-    session.gate.send_modify(|it| {
-        let key = call.idempotency_key.as_ref();
-        match it.calls.iter().find(|it| key.is_some() && it.idempotency_key.as_ref() == key) {
-            Some(first) if (&first.name, &first.content) == (&call.name, &call.content) => {
-                result = (first.response.clone(), Reply::Value("replayed".to_owned()));
-            }
-            Some(_) => {
-                let message = "This idempotency key was first used with other parameters";
-                result = (error(400, "idempotency_error", message), Reply::error(message, None));
-            }
-            None if it.calls.len() < STEPS_MAX => it.calls.push(call),
-            None => {}
+    match session.gate.record_call(&call) {
+        None => {
+            let status = call.response.0.to_string();
+            (call.response, Reply::Value(status))
         }
-    });
-    result
+        Some(first) if (&first.name, &first.content) == (&call.name, &call.content) => {
+            (first.response, Reply::Value("replayed".to_owned()))
+        }
+        Some(_) => {
+            let message = "This idempotency key was first used with other parameters";
+            (error(400, "idempotency_error", message), Reply::error(message, None))
+        }
+    }
 }
 
 fn error(status: u16, kind: &str, message: &str) -> (u16, String) {

@@ -129,11 +129,9 @@ impl<'a, 'b> Actors<'a, 'b> {
         conditions: &'a Conditions,
         identities: &'a BTreeMap<Role, Identity>,
     ) -> Measured<Self> {
-        testbed.gate().send_modify(|it| {
-            Slot::WORKERS
-                .into_iter()
-                .for_each(|slot| it.clients[slot].is_scheduled = cast.has_workers);
-        });
+        if cast.has_workers {
+            Slot::WORKERS.into_iter().for_each(|slot| testbed.gate().schedule(slot));
+        }
         let watch = if conditions.is_watched { WATCH } else { Duration::ZERO };
         let mut actors = Self {
             timing,
@@ -167,7 +165,7 @@ impl<'a, 'b> Actors<'a, 'b> {
 
     fn launch(&mut self, slot: Slot) -> Measured<()> {
         let operation = self.cast.operation(slot.role());
-        self.testbed.gate().send_modify(|it| it.clients[slot].is_scheduled = true);
+        self.testbed.gate().schedule(slot);
         let Testbed { commands, addresses, .. } = &*self.testbed;
         let identity = &self.identities[&slot.role()];
         let execution =
@@ -333,22 +331,8 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     /// Lets an actor see the replies that `settle` has recorded, and returns their steps.
-    fn deliver(&mut self, slot: Slot) -> Vec<StepIndex> {
-        let mut delivered = Vec::new();
-        self.testbed.gate().send_if_modified(|traffic| {
-            for (index, step) in traffic.steps.iter_mut().enumerate() {
-                let index = StepIndex(index);
-                if step.slot == slot
-                    && step.stage == Stage::Answered
-                    && !self.in_flight.contains(&index)
-                {
-                    step.stage = Stage::Delivered;
-                    delivered.push(index);
-                }
-            }
-            !delivered.is_empty()
-        });
-        delivered
+    fn deliver(&self, slot: Slot) -> Vec<StepIndex> {
+        self.testbed.gate().deliver(slot, &self.in_flight)
     }
 
     fn find_step(&self, slot: Slot, is_wanted: impl Fn(&Step) -> bool) -> Option<StepIndex> {
@@ -374,9 +358,7 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     fn send(&mut self, index: StepIndex) {
-        self.testbed
-            .gate()
-            .send_modify(|it| it.steps[index].stage = it.steps[index].stage.max(Stage::Sent));
+        self.testbed.gate().send(index);
         self.in_flight.push(index);
     }
 
@@ -389,16 +371,8 @@ impl<'a, 'b> Actors<'a, 'b> {
         if !has_exited || quiet < linger || quiet < BUSY_MAX && !self.is_asleep(slot) {
             return false;
         }
-        let has_ended = self.testbed.gate().send_if_modified(|it| {
-            let is_open =
-                it.clients[slot].transactions > 0 && quiet < linger + OPEN_TRANSACTION_MAX;
-            // A blocking command that outlives the request belongs to a consumer in the background.
-            let is_pending =
-                |step: &Step| step.stage < Stage::Delivered && !step.statement.is_blocking();
-            let has_step = it.steps.iter().any(|step| step.slot == slot && is_pending(step));
-            it.clients[slot].is_scheduled = is_open || has_step;
-            !it.clients[slot].is_scheduled
-        });
+        let has_ended =
+            self.testbed.gate().try_unschedule(slot, quiet < linger + OPEN_TRANSACTION_MAX);
         if has_ended {
             self.operations[slot].ended = Some(Instant::now());
             self.events.push(Event::Ended(slot));
@@ -480,15 +454,7 @@ impl<'a, 'b> Actors<'a, 'b> {
         self.operations[slot] =
             OperationState { ended: Some(Instant::now()), ..OperationState::default() };
         self.testbed.processes[slot] = None;
-        self.testbed.gate().send_modify(|it| {
-            it.clients[slot].is_scheduled = false;
-            for step in
-                it.steps.iter_mut().filter(|it| it.slot == slot && it.stage < Stage::Delivered)
-            {
-                step.tampering = Some(Tampering::Discard);
-                step.stage = Stage::Delivered;
-            }
-        });
+        self.testbed.gate().discard(slot);
         self.events.push(Event::Crashed(slot));
         self.testbed.stop(&[slot]).await
     }
@@ -546,7 +512,7 @@ impl System for Actors<'_, '_> {
                 Tampering::Reject
             }
         };
-        self.testbed.gate().send_modify(|it| it.steps[index].tampering = Some(tampering));
+        self.testbed.gate().tamper(index, tampering);
         Ok(())
     }
 

@@ -26,13 +26,6 @@ pub(crate) struct Background {
 }
 
 impl Background {
-    /// Forgets what the applications sent so far, except for their polls.
-    pub(crate) fn forget(testbed: &Testbed<'_>) {
-        testbed.gate().send_modify(|it| {
-            it.application_idle.0.retain(|label, _| it.background.contains(label));
-        });
-    }
-
     /// Learns what the applications repeat on their own, after a watched run. Returns how long
     /// they went on after their response.
     pub(crate) fn learn(
@@ -41,17 +34,18 @@ impl Background {
         ignored: &Ignored,
         run: &Run,
     ) -> Measured<Duration> {
-        let mut delay = None;
-        testbed.gate().send_modify(|traffic| {
-            let goes_on = |it: &IdleStatement| {
-                it.is_periodic()
-                    && Instant::now() - it.last_at
-                        <= 2 * it.period.unwrap_or_default() + LINGER_MARGIN
-            };
+        let goes_on = |it: &IdleStatement| {
+            it.is_periodic()
+                && Instant::now() - it.last_at <= 2 * it.period.unwrap_or_default() + LINGER_MARGIN
+        };
+        let periodic = {
+            let log = &testbed.gate().borrow().application_idle.0;
+            log.iter().filter(|(_, it)| goes_on(it)).map(|(label, _)| *label).collect()
+        };
+        testbed.gate().add_background(&periodic);
+        let delay = {
+            let traffic = testbed.gate().borrow();
             let log = &traffic.application_idle.0;
-            traffic
-                .background
-                .extend(log.iter().filter(|(_, it)| goes_on(it)).map(|(label, _)| *label));
             let late: Vec<_> =
                 log.iter().filter(|(label, _)| !traffic.background.contains(label)).collect();
             if let [(label, _)] = late[..] {
@@ -61,11 +55,11 @@ impl Background {
             let delays = writes.flat_map(|(_, it)| &it.sent_at).filter_map(|(slot, at)| {
                 Some(at.saturating_duration_since(run.endings.get(&slot.role())?.at?))
             });
-            delay = delays.max();
-        });
+            delays.max()
+        };
         self.lingers |= delay.is_some();
         self.reject_consumer(testbed)?;
-        Self::forget(testbed);
+        testbed.gate().forget_idle_statements();
         Ok(delay.map_or(Duration::ZERO, |it| it.mul_f64(1.1) + LINGER_MARGIN))
     }
 
@@ -84,7 +78,7 @@ impl Background {
                 log.find(|(_, it)| !is_atomic && it.results > 0 && is_compared_write(it, ignored));
             late.map(|(_, it)| it.statement.text.clone())
         };
-        Self::forget(testbed);
+        testbed.gate().forget_idle_statements();
         let Some(statement) = late else { return Ok(()) };
         self.was_late = true;
         inconclusive(format!(

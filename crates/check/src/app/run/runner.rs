@@ -111,8 +111,7 @@ impl<'a> Runner<'a> {
         let identities = self.prepare(cast).await?;
         let performed = Box::pin(self.perform(cast, plan, conditions, &identities)).await;
         // A statement that the undo log has broken may be why the run failed.
-        let mut steps = Vec::new();
-        self.testbed.gate().send_modify(|it| steps = it.end_run());
+        let (steps, _) = self.testbed.gate().end_run();
         let steps = performed.as_ref().map_or(&steps, |run| &run.steps);
         if let Some(step) =
             steps.iter().find(|it| it.statement.defeats_undo_log && self.testbed.has_undo_log)
@@ -153,14 +152,12 @@ impl<'a> Runner<'a> {
             let mut identity = Identity { at, buyer: cast.buyer(role), token: None };
             if role == Role::B && cast.is_retry {
                 identity.token.clone_from(&identities[&Role::A].token);
-                self.testbed.gate().send_modify(|it| {
-                    it.clients[Slot::B].cookies = it.clients[Slot::A].cookies.clone()
-                });
+                self.testbed.gate().copy_cookies(Slot::A, Slot::B);
             } else if let Some(script) = &operation.prepare {
-                self.testbed.gate().send_modify(|it| it.clients[slot].is_preparing = true);
+                self.testbed.gate().set_preparing(slot, true);
                 let process = self.testbed.commands.spawn_shell(script, &identity)?;
                 identity.token = Some(self.await_token(&process, slot).await?);
-                self.testbed.gate().send_modify(|it| it.clients[slot].is_preparing = false);
+                self.testbed.gate().set_preparing(slot, false);
             }
             identities.insert(role, identity);
         }
@@ -218,12 +215,7 @@ impl<'a> Runner<'a> {
         let is_probe = fault.is_some_and(|it| it.kind == FaultKind::Rejection);
         let trace = trace.or_else(|error| if is_probe { Ok(no_trace()) } else { Err(error) })?;
         let Actors { operations, exited, events, performed, longest_sleep, .. } = actors;
-        let mut steps = Vec::new();
-        let mut exchanges = Vec::new();
-        self.testbed.gate().send_modify(|it| {
-            exchanges = std::mem::take(&mut it.exchanges);
-            steps = it.end_run();
-        });
+        let (steps, exchanges) = self.testbed.gate().end_run();
         let mut endings = BTreeMap::new();
         for role in Role::OPERATIONS.into_iter().filter(|role| plan.order.contains(role)) {
             endings.insert(role, ending(&operations[role.slot()]).await);

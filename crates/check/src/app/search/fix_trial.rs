@@ -76,9 +76,9 @@ async fn apply_and_search(
     };
     // New connections, because the open ones have prepared statements and an isolation level.
     runner.testbed.stop_all().await?;
-    runner.testbed.gate().send_modify(|it| it.rewrite = Some(rewrite));
+    runner.testbed.gate().set_rewrite(Some(rewrite));
     let trial = search(runner, baseline, harm, deadline).await;
-    runner.testbed.gate().send_modify(|it| it.rewrite = None);
+    runner.testbed.gate().set_rewrite(None);
     runner.testbed.stop_all().await?;
     trial
 }

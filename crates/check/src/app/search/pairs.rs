@@ -12,7 +12,6 @@ use crate::{
         project::settings::Project,
         run::{
             actors::Conditions,
-            background_work::Background,
             cast::Cast,
             ids::{Role, Slot},
             runner::Runner,
@@ -302,10 +301,10 @@ async fn warm_up_others(runners: &mut [Runner<'_>], baseline: &mut Baseline<'_>)
     let cast = &baseline.cast;
     let runs = others.iter_mut().map(async |runner| {
         runner.calibration = first.calibration.clone();
-        runner.testbed.gate().send_modify(|it| it.background.extend(&background));
+        runner.testbed.gate().add_background(&background);
         let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
         runner.run_under(cast, &cast.starting_with(Role::A), &warm_up).await?;
-        Background::forget(&runner.testbed);
+        runner.testbed.gate().forget_idle_statements();
         Measured::Ok([
             runner.run(cast, &cast.starting_with(Role::A)).await?,
             runner.run(cast, &cast.starting_with(Role::B)).await?,

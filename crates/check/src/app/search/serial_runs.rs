@@ -8,7 +8,6 @@ use crate::{
         },
         run::{
             actors::{Conditions, Pace},
-            background_work::Background,
             cast::Cast,
             history::Run,
             ids::Role,
@@ -74,7 +73,7 @@ async fn warm_up(runner: &mut Runner<'_>, cast: &Cast<'_>) -> Measured<Run> {
     // Only the relay passes the cookies of `prepare` on.
     let has_prepare = cast.operations().any(|(_, it)| it.prepare.is_some());
     runner.calibration.is_relayed = has_prepare && runner.project().serve.is_some();
-    Background::forget(&runner.testbed);
+    runner.testbed.gate().forget_idle_statements();
     let job_gap = runner.calibration.timing.job_gap;
     let conditions = Conditions { is_watched: true, is_warm_up: true, ..Conditions::default() };
     let run = runner.run_under(cast, &plan, &conditions).await?;

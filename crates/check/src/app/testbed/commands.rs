@@ -57,7 +57,7 @@ impl Commands<'_> {
         let mut variables = self.environment.variables(identity.at, identity.buyer);
         variables.extend(identity.token.clone().map(|token| ("TOKEN".to_owned(), token)));
         let gate = self.gate.clone();
-        let on_exit = move || gate.send_modify(|_| {});
+        let on_exit = move || gate.notify();
         Process::spawn_without(command, &variables, &REMOVED, on_exit).map_err(|error| {
             Inconclusive(format!(
                 "cannot start {}: {error}. Check its path, and that it is executable",

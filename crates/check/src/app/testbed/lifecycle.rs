@@ -169,7 +169,7 @@ impl<'a> Testbed<'a> {
     }
 
     fn use_server(&mut self, server: Server) {
-        self.gate().send_modify(|it| it.database = Some(server.process.address()));
+        self.gate().set_database(server.process.address());
         self.commands.environment.login = Login::embedded(server.process.password());
         self.server = Some(server);
     }
@@ -180,7 +180,7 @@ impl<'a> Testbed<'a> {
         self.stores.clear();
         let login = server.create_database().await?;
         let old = mem::replace(&mut self.commands.environment.login, login);
-        self.gate().send_modify(|it| it.database = Some(server.address));
+        self.gate().set_database(server.address);
         if old.is_external { server.drop_database(&old.database).await } else { Ok(()) }
     }
 
@@ -272,7 +272,7 @@ impl<'a> Testbed<'a> {
         for store in &mut self.stores {
             store.describe(&mut catalog).await?;
         }
-        self.gate().send_modify(|it| it.catalog = Some(Arc::new(catalog)));
+        self.gate().set_catalog(catalog);
         Ok(())
     }
 
@@ -310,10 +310,7 @@ impl<'a> Testbed<'a> {
     /// Kills the processes of these slots, and waits until their locks are released.
     pub(crate) async fn stop(&mut self, slots: &[Slot]) -> Measured<()> {
         slots.iter().for_each(|slot| self.processes[*slot] = None);
-        self.gate().send_modify(|it| {
-            it.generation += 1;
-            slots.iter().for_each(|slot| it.clients[*slot].accepted = 0);
-        });
+        self.gate().record_stop(slots);
         self.await_disconnects(slots).await
     }
 
@@ -324,12 +321,9 @@ impl<'a> Testbed<'a> {
 
     /// Clears what a run that failed halfway has left, so that another pair can be checked.
     pub(crate) async fn recover(&mut self) -> Measured<()> {
-        self.gate().send_modify(|it| drop(it.end_run()));
+        self.gate().end_run();
         self.stop_all().await?;
-        self.gate().send_modify(|it| {
-            it.violation = None;
-            it.clients.values_mut().for_each(|client| client.is_preparing = false);
-        });
+        self.gate().recover();
         for store in &mut self.stores {
             store.execute("ROLLBACK").await?;
         }
@@ -361,11 +355,7 @@ impl<'a> Testbed<'a> {
         for (store, targets) in self.stores.iter_mut().zip(mem::take(&mut self.sequence_targets)) {
             store.advance_sequences(&targets).await?;
         }
-        self.gate().send_modify(|it| {
-            it.exchanges.clear();
-            it.calls.clear();
-            it.clients.values_mut().for_each(|client| client.cookies.clear());
-        });
+        self.gate().begin_run();
         Ok(())
     }
 
@@ -402,8 +392,7 @@ impl<'a> Testbed<'a> {
                 "a process outlived the command, and kept its connection. Start servers with --serve",
             );
         }
-        let mut closed = Vec::new();
-        self.gate().send_modify(|it| closed = mem::take(&mut it.closed));
+        let closed = self.gate().take_closed();
         while !closed.is_empty() && self.stores[0].has_any(&closed).await? {
             if Instant::now() > deadline {
                 return inconclusive("a statement kept running after its client had disconnected");

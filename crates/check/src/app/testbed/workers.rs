@@ -75,7 +75,8 @@ pub(super) async fn start(
         }
     }
     if !is_known {
-        commands.gate.send_modify(|it| it.polls = polls(&it.worker_idle));
+        let polls = polls(&commands.gate.borrow().worker_idle);
+        commands.gate.set_polls(polls);
     }
     Ok(workers)
 }

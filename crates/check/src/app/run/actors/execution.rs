@@ -84,7 +84,7 @@ async fn send(
         while let Some(Ok(_)) = response.body_mut().frame().await {}
     }
     *has_succeeded.lock() = Some(is_success);
-    gate.send_modify(|_| {});
+    gate.notify();
 }
 
 fn build(
