@@ -22,6 +22,7 @@ mod run;
 mod search;
 mod statement;
 mod testbed;
+mod waits;
 
 use clap::ValueEnum;
 use futures_util::{TryFutureExt, future::LocalBoxFuture};

@@ -10,4 +10,3 @@ pub(crate) mod plan;
 pub(crate) mod replay_flag;
 pub(crate) mod runner;
 pub(crate) mod step;
-mod timing;

@@ -9,10 +9,8 @@ use crate::app::{
     },
     run::{history::Run, ids::Role, step::Step},
     statement::parsed::{Kind, Label},
+    waits,
 };
-
-/// Between two runs this many seconds apart, a clock in whole seconds has moved on.
-const CLOCK_GAP_MIN: f64 = 1.1;
 
 /// Whether the same operations succeed, and change the same number of rows in the same columns.
 pub(crate) fn are_alike(one: &Run, other: &Run) -> bool {
@@ -100,7 +98,7 @@ pub(crate) fn sends_no_time(first: &Run, repeat: &Run) -> bool {
         one.statement.kind < Kind::Redis && one.statement.full_text == other.statement.full_text
     };
     let [start, end] = [first, repeat].map(|it| it.outcome.clock);
-    end.start - (start.start + start.length) >= CLOCK_GAP_MIN
+    end.start - (start.start + start.length) >= waits::NEXT_SECOND.as_secs_f64()
         && first.steps.len() == repeat.steps.len()
         && first.steps.iter().zip(&repeat.steps).all(is_same)
 }

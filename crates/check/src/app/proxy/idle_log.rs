@@ -10,11 +10,11 @@ use crate::app::{
         parsed::{Label, Statement},
         reply::Reply,
     },
+    waits,
 };
 
 /// The most different statements that are remembered.
 const STATEMENTS_MAX: usize = 1_000;
-const BURST_MAX: Duration = Duration::from_millis(900);
 
 /// A statement, with every time that it was sent outside of a schedule.
 #[derive(Debug, Clone)]
@@ -38,7 +38,7 @@ impl IdleStatement {
 
     /// Whether it is repeated, and not merely sent a few times in a row at start-up.
     pub(crate) fn is_periodic(&self) -> bool {
-        self.period.is_some() && self.last_at - self.first_at > BURST_MAX
+        self.period.is_some() && self.last_at - self.first_at > waits::START_UP_BURST
     }
 }
 

@@ -22,10 +22,10 @@ use crate::{
             ids::{Position, Role, Slot},
             plan::{Fault, FaultKind, Plan},
             step::{Stage, Step, StepIndex, Tampering},
-            timing::Timing,
         },
         statement::parsed::{Kind, Label},
         testbed::{commands::Identity, lifecycle::Testbed},
+        waits::{self, Timing},
     },
     engine::{
         flags::seconds,
@@ -38,19 +38,6 @@ use crate::{
 
 /// An actor that sends a statement this much more often than in any serial run polls for a lock.
 const POLLS: usize = 3;
-const TICK: Duration = Duration::from_millis(25);
-/// How long an application may keep a transaction open after its response.
-const OPEN_TRANSACTION_MAX: Duration = Duration::from_secs(1);
-/// How long an application that is busy after its response may take to send a statement.
-const BUSY_MAX: Duration = Duration::from_millis(200);
-/// Between two operations that must not share a timestamp in whole seconds.
-const SPACING: Duration = Duration::from_millis(1_100);
-/// How long a watched run waits for late work.
-pub(crate) const WATCH: Duration = Duration::from_secs(4);
-/// How long a run goes on after a rejection. Some applications then never respond.
-const REJECTED_MAX: Duration = Duration::from_secs(5);
-/// A retry may come after any key with a shorter TTL has expired.
-const LEASE_MAX: Duration = Duration::from_secs(60);
 
 /// How soon the second operation of a serial run follows the first.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -67,7 +54,7 @@ pub(crate) enum Pace {
 pub(crate) struct Conditions {
     pub pace: Pace,
     pub fault: Option<Fault>,
-    /// Whether the run ends only after [`WATCH`] without work.
+    /// Whether the run ends only after [`waits::LATE_WORK`] without work.
     pub is_watched: bool,
     /// Whether it is the first run, from which background work is learned.
     pub is_warm_up: bool,
@@ -132,7 +119,7 @@ impl<'a, 'b> Actors<'a, 'b> {
         if cast.has_workers {
             Slot::WORKERS.into_iter().for_each(|slot| testbed.gate().schedule(slot));
         }
-        let watch = if conditions.is_watched { WATCH } else { Duration::ZERO };
+        let watch = if conditions.is_watched { waits::LATE_WORK } else { Duration::ZERO };
         let mut actors = Self {
             timing,
             cast,
@@ -185,7 +172,7 @@ impl<'a, 'b> Actors<'a, 'b> {
         let operation = &self.operations[slot];
         if operation.execution.is_none() && operation.ended.is_none() {
             if self.conditions.pace == Pace::Spaced && !earlier.is_empty() {
-                time::sleep(SPACING).await;
+                time::sleep(waits::NEXT_SECOND).await;
             }
             if slot == Slot::B
                 && self.conditions.fault.is_some_and(|it| it.kind != FaultKind::Rejection)
@@ -205,9 +192,9 @@ impl<'a, 'b> Actors<'a, 'b> {
             changes.iter().filter(|it| it.count > 0).flat_map(|it| it.row.iter().flatten());
         let waits =
             values.filter_map(|it| Duration::try_from_secs_f64(clock::offset(it, now)?).ok());
-        if let Some(wait) = waits.filter(|it| *it <= LEASE_MAX).max() {
-            self.deadline += wait + SPACING;
-            time::sleep(wait + SPACING).await;
+        if let Some(wait) = waits.filter(|it| *it <= waits::LEASE).max() {
+            self.deadline += wait + waits::NEXT_SECOND;
+            time::sleep(wait + waits::NEXT_SECOND).await;
         }
         let keys: BTreeSet<KeyId> = self
             .traffic
@@ -219,7 +206,8 @@ impl<'a, 'b> Actors<'a, 'b> {
             .collect();
         let Some(redis) = &mut self.testbed.redis else { return Ok(()) };
         for key in keys {
-            let is_lease = |ttl| ttl <= LEASE_MAX || !self.conditions.lasting_keys.contains(&key);
+            let is_lease =
+                |ttl| ttl <= waits::LEASE || !self.conditions.lasting_keys.contains(&key);
             if redis.ttl(&key).await?.is_some_and(is_lease) {
                 redis.delete(&key).await?;
             }
@@ -292,7 +280,7 @@ impl<'a, 'b> Actors<'a, 'b> {
     /// newest is first, because it may release what the others wait for.
     async fn settle(&mut self) -> Measured<()> {
         for index in self.in_flight.clone().into_iter().rev() {
-            let mut delay = Duration::from_millis(2);
+            let mut delay = waits::FIRST_TICK;
             loop {
                 let (slot, stage, session, is_poll) = {
                     let step = &self.traffic.borrow_and_update().steps[index];
@@ -313,7 +301,7 @@ impl<'a, 'b> Actors<'a, 'b> {
                     break;
                 }
                 self.await_change(slot, delay).await?;
-                delay = TICK.min(2 * delay);
+                delay = waits::TICK.min(2 * delay);
                 let is_sent = self.traffic.borrow().steps[index].stage == Stage::Sent;
                 if is_sent && self.testbed.is_waiting(session).await? {
                     self.record_once(Event::Waited(index));
@@ -368,11 +356,14 @@ impl<'a, 'b> Actors<'a, 'b> {
         let execution = self.operations[slot].execution.as_ref();
         let has_exited = execution.is_some_and(|it| it.has_succeeded().is_some());
         let linger = self.timing.linger;
-        if !has_exited || quiet < linger || quiet < BUSY_MAX && !self.is_asleep(slot) {
+        if !has_exited
+            || quiet < linger
+            || quiet < waits::BUSY_AFTER_RESPONSE && !self.is_asleep(slot)
+        {
             return false;
         }
         let has_ended =
-            self.testbed.gate().try_unschedule(slot, quiet < linger + OPEN_TRANSACTION_MAX);
+            self.testbed.gate().try_unschedule(slot, quiet < linger + waits::OPEN_TRANSACTION);
         if has_ended {
             self.operations[slot].ended = Some(Instant::now());
             self.events.push(Event::Ended(slot));
@@ -417,9 +408,9 @@ impl<'a, 'b> Actors<'a, 'b> {
             }
             // Time spent waiting for a core is no sleep, so a loaded machine causes no stall.
             let since = Instant::now();
-            self.await_change(slot, TICK).await?;
-            if quiet_since.elapsed() >= TICK && self.is_asleep(slot) {
-                sleep += since.elapsed().min(2 * TICK);
+            self.await_change(slot, waits::TICK).await?;
+            if quiet_since.elapsed() >= waits::TICK && self.is_asleep(slot) {
+                sleep += since.elapsed().min(2 * waits::TICK);
                 self.longest_sleep = self.longest_sleep.max(sleep);
             }
         }
@@ -508,7 +499,7 @@ impl System for Actors<'_, '_> {
             FaultKind::Crash => return self.crash(slot).await,
             FaultKind::LostReply => Tampering::LoseReply,
             FaultKind::Rejection => {
-                self.deadline = Instant::now() + REJECTED_MAX;
+                self.deadline = Instant::now() + waits::AFTER_REJECTION;
                 Tampering::Reject
             }
         };
@@ -526,7 +517,7 @@ impl System for Actors<'_, '_> {
         loop {
             if slots.iter().all(|slot| slot.is_worker() && !self.is_busy_worker(*slot)) {
                 let since = *self.watched_since.get_or_insert_with(Instant::now);
-                if !self.conditions.is_watched || since.elapsed() >= WATCH {
+                if !self.conditions.is_watched || since.elapsed() >= waits::LATE_WORK {
                     return Ok(None);
                 }
             }
@@ -538,7 +529,7 @@ impl System for Actors<'_, '_> {
                     return Ok(Some(actor));
                 }
             }
-            self.await_change(slots[0], TICK).await?;
+            self.await_change(slots[0], waits::TICK).await?;
         }
     }
 }

@@ -9,11 +9,10 @@ use crate::{
         run::history::Run,
         statement::parsed::{Kind, Label},
         testbed::lifecycle::Testbed,
+        waits,
     },
     engine::inconclusive::{Measured, inconclusive},
 };
-
-const LINGER_MARGIN: Duration = Duration::from_millis(200);
 
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Background {
@@ -36,7 +35,8 @@ impl Background {
     ) -> Measured<Duration> {
         let goes_on = |it: &IdleStatement| {
             it.is_periodic()
-                && Instant::now() - it.last_at <= 2 * it.period.unwrap_or_default() + LINGER_MARGIN
+                && Instant::now() - it.last_at
+                    <= 2 * it.period.unwrap_or_default() + waits::LINGER_MARGIN
         };
         let periodic = {
             let log = &testbed.gate().borrow().application_idle.0;
@@ -60,7 +60,7 @@ impl Background {
         self.lingers |= delay.is_some();
         self.reject_consumer(testbed)?;
         testbed.gate().forget_idle_statements();
-        Ok(delay.map_or(Duration::ZERO, |it| it.mul_f64(1.1) + LINGER_MARGIN))
+        Ok(delay.map_or(Duration::ZERO, |it| it.mul_f64(1.1) + waits::LINGER_MARGIN))
     }
 
     /// Fails if work has escaped the schedules since the last call.

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use enum_map::EnumMap;
-use tokio::time::{self, Duration};
+use tokio::time;
 
 use crate::{
     app::{
@@ -14,16 +14,16 @@ use crate::{
         },
         project::{ignore::Ignored, settings::Project},
         run::{
-            actors::{Actors, Conditions, OperationState, Performed, WATCH},
+            actors::{Actors, Conditions, OperationState, Performed},
             background_work::Background,
             cast::Cast,
             history::{self, Ending, Exit, FinalState, Run},
             ids::{Role, Slot},
             plan::{FaultKind, Plan, TracedStep},
-            timing::Timing,
         },
         statement::parsed::Kind,
         testbed::{commands::Identity, lifecycle::Testbed},
+        waits::{self, Timing},
     },
     engine::{
         flags::seconds,
@@ -39,8 +39,6 @@ use crate::{
 const VIOLATIONS_MAX: usize = 10;
 /// The most Redis keys that are compared.
 const KEYS_MAX: usize = 200;
-/// How long a process may take to print the error of a request that has failed.
-const LOG_DELAY: Duration = Duration::from_millis(150);
 
 /// What the first runs have taught about the application. Every testbed gets a copy.
 #[derive(Clone, Default)]
@@ -124,7 +122,7 @@ impl<'a> Runner<'a> {
         let mut run = performed?;
         let clock = Clock { start, length: clock::unix_now() - start };
         if conditions.is_watched && !cast.has_workers && self.project().serve.is_some() {
-            time::sleep(WATCH).await;
+            time::sleep(waits::LATE_WORK).await;
         }
         self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
         self.require_same_schema(&run, conditions).await?;
@@ -221,7 +219,7 @@ impl<'a> Runner<'a> {
             endings.insert(role, ending(&operations[role.slot()]).await);
         }
         if fault.is_some() || exchanges.iter().any(|it| it.status == Some(500) || it.is_dropped) {
-            time::sleep(LOG_DELAY).await;
+            time::sleep(waits::OUTPUT).await;
         }
         let log = |slot: Slot| {
             let exited = exited.iter().find(|(it, _)| *it == slot).map(|(_, process)| process);

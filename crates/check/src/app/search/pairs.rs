@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, ptr};
 
 use futures_util::future::try_join_all;
-use tokio::time::{Duration, Instant};
+use tokio::time::Instant;
 
 use crate::{
     app::{
@@ -24,6 +24,7 @@ use crate::{
         },
         statement::parsed::Label,
         testbed::{commands::refusals, context::Context, isolation, lifecycle::Testbed},
+        waits,
     },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
@@ -33,7 +34,6 @@ use locklab_report::provenance;
 const DIAGNOSED_MAX: usize = 5;
 /// How often a pair starts over with a longer wait, after a write came too late.
 const LATE_WRITES_MAX: usize = 2;
-const LATE_WRITE_WAIT: Duration = Duration::from_millis(400);
 
 pub(crate) struct Check<'a> {
     pub context: &'a Context<'a>,
@@ -131,7 +131,8 @@ impl<'a> Check<'a> {
             }
             self.result.pairs.truncate(searched);
             let timing = &mut self.runners[0].calibration.timing;
-            timing.linger = timing.linger.max(LATE_WRITE_WAIT) + timing.linger.min(LATE_WRITE_WAIT);
+            timing.linger =
+                timing.linger.max(waits::LATE_WRITE) + timing.linger.min(waits::LATE_WRITE);
         }
         let result = self.search_pair(cast, deadline).await;
         if self.runners.iter().any(|it| it.calibration.background.was_late) {

@@ -20,6 +20,7 @@ use crate::{
             environment::{Addresses, Environment, REMOVED},
             isolation,
         },
+        waits,
     },
     engine::{
         flags::seconds,
@@ -29,8 +30,6 @@ use crate::{
     },
 };
 
-const SETUP_TIMEOUT: Duration = Duration::from_secs(600);
-const POLL_INTERVAL: Duration = Duration::from_millis(20);
 /// Below the ephemeral ports, which any connection may take while the application starts.
 const APP_PORTS: std::ops::Range<u16> = 12_000..30_000;
 
@@ -74,7 +73,7 @@ impl Commands<'_> {
     pub(crate) async fn run_setup(&self, at: Addresses) -> Measured<()> {
         let setup =
             self.spawn_shell(&self.project.setup, &Identity { at, buyer: 1, token: None })?;
-        let has_exited = self.await_exit(&setup, SETUP_TIMEOUT).await;
+        let has_exited = self.await_exit(&setup, waits::SETUP).await;
         let has_logged_in = self.gate.borrow().logins > 0;
         let mut reason = match setup.status().filter(|_| has_exited) {
             Some(status) if status.success() && has_logged_in => return Ok(()),
@@ -86,7 +85,7 @@ impl Commands<'_> {
             Some(status) => format!("the setup command failed ({status})"),
             None => format!(
                 "the setup command did not end in {}. Start servers with --serve",
-                seconds(SETUP_TIMEOUT)
+                seconds(waits::SETUP)
             ),
         };
         if setup.status().is_some_and(|it| !it.success()) && !has_logged_in {
@@ -117,7 +116,7 @@ impl Commands<'_> {
                     seconds(self.project.patience)
                 ),
                 None => {
-                    time::sleep(POLL_INTERVAL).await;
+                    time::sleep(waits::TICK).await;
                     continue;
                 }
             };
@@ -133,7 +132,7 @@ impl Commands<'_> {
         programs: &[(&str, &Process)],
     ) -> Inconclusive {
         // Their last output may still be in the pipe.
-        time::sleep(Duration::from_millis(100)).await;
+        time::sleep(waits::OUTPUT).await;
         let mut text = format!("{reason}.");
         let traffic = self.gate.borrow();
         if let Some(violation) = traffic.violation.as_ref().filter(|it| *it != reason) {

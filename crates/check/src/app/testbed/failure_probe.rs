@@ -5,7 +5,7 @@ use std::net::Ipv4Addr;
 use tokio::{
     io::{self, AsyncReadExt, AsyncWriteExt},
     net::{TcpListener, TcpStream},
-    time::{self, Duration},
+    time,
 };
 
 use crate::{
@@ -15,14 +15,11 @@ use crate::{
             commands::{Commands, Identity},
             environment::Addresses,
         },
+        waits,
     },
     engine::inconclusive::Measured,
 };
 
-/// A command that retries for this long is not hiding its failure.
-const TIMEOUT: Duration = Duration::from_secs(10);
-/// How long a client may take to close its connection after the response.
-const CLOSE_TIMEOUT: Duration = Duration::from_secs(1);
 const RESPONSE: &[u8] =
     b"HTTP/1.1 500 Internal Server Error\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
 
@@ -46,7 +43,7 @@ pub(crate) async fn require_failure(commands: &Commands<'_>, action: &Action) ->
         Action::Request(_) => return Ok(()),
     };
     tokio::select! {
-        _ = commands.await_exit(&command, TIMEOUT) => {}
+        _ = commands.await_exit(&command, waits::FAILURE_PROBE) => {}
         () = async { while store.accept().await.is_ok() {} } => {}
         () = async {
             while let Ok((client, _)) = app.accept().await {
@@ -68,6 +65,6 @@ async fn respond(mut client: TcpStream) -> io::Result<()> {
     client.write_all(RESPONSE).await?;
     client.shutdown().await?;
     // Closing with unread data would reset the connection, which is another kind of failure.
-    time::timeout(CLOSE_TIMEOUT, io::copy(&mut client, &mut io::sink())).await??;
+    time::timeout(waits::CLIENT_CLOSE, io::copy(&mut client, &mut io::sink())).await??;
     Ok(())
 }

@@ -23,12 +23,12 @@ use tokio::{
     net::{TcpListener, TcpStream},
     sync::{mpsc, oneshot},
     task::{self, JoinSet},
-    time::Duration,
 };
 
 use self::failure::Failure;
 
-const CONNECT_TIMEOUT: Duration = Duration::from_secs(10);
+use crate::app::waits;
+
 const FORWARDED_MAX: usize = 1_000;
 
 /// Namespaces belong to the process, so this is global too. It is set once they are entered.
@@ -96,7 +96,8 @@ pub(crate) fn has_refused_datagram() -> bool {
 fn connect_here(target: &Target) -> io::Result<net::TcpStream> {
     let mut result = Err(io::ErrorKind::NotFound.into());
     for address in target.to_socket_addrs()? {
-        result = result.or_else(|_| net::TcpStream::connect_timeout(&address, CONNECT_TIMEOUT));
+        result =
+            result.or_else(|_| net::TcpStream::connect_timeout(&address, waits::OUTSIDE_CONNECT));
     }
     result
 }

@@ -12,7 +12,7 @@ use enum_map::EnumMap;
 use futures_util::future::try_join;
 use tokio::{
     task::JoinSet,
-    time::{self, Duration, Instant},
+    time::{self, Instant},
 };
 
 use crate::{
@@ -35,6 +35,7 @@ use crate::{
             seed::{Seed, SeedCache},
             workers,
         },
+        waits,
     },
     engine::{
         inconclusive::{Inconclusive, Measured, inconclusive},
@@ -42,9 +43,6 @@ use crate::{
     },
 };
 use locklab_embedded::{Embedded, EmbeddedError};
-
-/// How long the servers may take to notice that a client is gone.
-const DISCONNECT_TIMEOUT: Duration = Duration::from_secs(20);
 
 /// Dropping it kills the processes and the servers.
 pub(crate) struct Testbed<'a> {
@@ -380,7 +378,7 @@ impl<'a> Testbed<'a> {
     /// Waits until the database has released the locks of the clients that have exited. Those of
     /// `slots` that have no process must have closed every connection.
     pub(crate) async fn await_disconnects(&mut self, slots: &[Slot]) -> Measured<()> {
-        let deadline = Instant::now() + DISCONNECT_TIMEOUT;
+        let deadline = Instant::now() + waits::DISCONNECT;
         let mut changes = self.gate().subscribe();
         let closed = changes.wait_for(|it| {
             slots
@@ -397,7 +395,7 @@ impl<'a> Testbed<'a> {
             if Instant::now() > deadline {
                 return inconclusive("a statement kept running after its client had disconnected");
             }
-            time::sleep(Duration::from_millis(2)).await;
+            time::sleep(waits::FIRST_TICK).await;
         }
         Ok(())
     }

@@ -16,10 +16,13 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tokio::time::{self, Duration};
 
-use crate::engine::{
-    inconclusive::{Measured, inconclusive},
-    redis_command::KeyId,
-    redis_link::REPLY_TIMEOUT,
+use crate::{
+    app::waits,
+    engine::{
+        inconclusive::{Measured, inconclusive},
+        redis_command::KeyId,
+        redis_link::REPLY_TIMEOUT,
+    },
 };
 use locklab_embedded::Embedded;
 
@@ -27,8 +30,6 @@ const SEED_MAX: usize = 256 << 20;
 const DATABASES: u8 = 16;
 /// The most elements of a key that are compared.
 const ELEMENTS_MAX: usize = 1_000;
-/// How long Redis may take to announce a key that has expired.
-const NOTICE_TIMEOUT: Duration = Duration::from_millis(200);
 
 /// Each key, with its TTL in ms and its serialized value.
 #[derive(Default, Serialize, Deserialize)]
@@ -118,7 +119,8 @@ impl RedisSeed {
     pub(crate) async fn expired_keys(&mut self) -> Measured<BTreeSet<Vec<u8>>> {
         let mut keys = BTreeSet::new();
         for _ in self.counts.1..self.read_counts().await?.1 {
-            let Ok(Some(notice)) = time::timeout(NOTICE_TIMEOUT, self.expirations.next()).await
+            let Ok(Some(notice)) =
+                time::timeout(waits::EXPIRY_NOTICE, self.expirations.next()).await
             else {
                 break;
             };

@@ -12,16 +12,10 @@ use crate::{
         },
         run::ids::Slot,
         testbed::commands::{Commands, Identity},
+        waits,
     },
     engine::{flags::seconds, inconclusive::Measured, process_group::Process},
 };
-
-const TICK: Duration = Duration::from_millis(50);
-/// How long the workers must send nothing new: at first, if they have not polled twice by then,
-/// and after a restart.
-const SETTLED: Duration = Duration::from_millis(2_500);
-const SETTLED_SLOW_POLL: Duration = Duration::from_secs(6);
-const SETTLED_AGAIN: Duration = Duration::from_millis(500);
 
 /// Starts a worker for each identity, and waits until all are idle.
 pub(super) async fn start(
@@ -36,7 +30,7 @@ pub(super) async fn start(
     let mut statements = 0;
     let mut quiet = Duration::ZERO;
     loop {
-        time::sleep(TICK).await;
+        time::sleep(waits::WORKER_START_TICK).await;
         if let Some((worker, status)) = workers.iter().find_map(|it| Some((it, it.status()?))) {
             let reason = format!(
                 "the worker exited ({status}). The command of --worker must stay in the \
@@ -56,11 +50,15 @@ pub(super) async fn start(
             quiet = Duration::ZERO;
         }
         // A worker that is busy may still be starting.
-        quiet += if workers.iter().all(Process::is_asleep) { TICK } else { TICK / 10 };
+        quiet += if workers.iter().all(Process::is_asleep) {
+            waits::WORKER_START_TICK
+        } else {
+            waits::WORKER_START_TICK / 10
+        };
         let settled = match (is_known, is_polling) {
-            (true, _) => SETTLED_AGAIN,
-            (false, true) => SETTLED,
-            (false, false) => SETTLED_SLOW_POLL,
+            (true, _) => waits::RESTARTED_WORKER_SETTLED,
+            (false, true) => waits::WORKER_SETTLED,
+            (false, false) => waits::SLOW_WORKER_SETTLED,
         };
         if quiet >= settled || is_connected && Instant::now() > deadline {
             break;

@@ -4,17 +4,15 @@ use std::collections::BTreeSet;
 
 use tokio::time::{Duration, Instant};
 
-use super::{Actors, TICK};
+use super::Actors;
 use crate::{
     app::{
         run::{history::Event, ids::Slot, step::Stage},
         statement::parsed::{Kind, Label},
+        waits,
     },
     engine::{inconclusive::Measured, scheduler::State},
 };
-
-/// A worker that polls without sleeping is idle after this much longer.
-const BUSY_POLLING: Duration = Duration::from_secs(2);
 
 impl Actors<'_, '_> {
     /// `Waiting` if it is idle, or waits for a lock.
@@ -67,11 +65,11 @@ impl Actors<'_, '_> {
                 self.send(poll);
                 self.await_change(slot, Duration::ZERO).await?;
             } else if self.find_step(slot, |it| it.stage == Stage::Answered).is_none() {
-                self.await_change(slot, TICK).await?;
+                self.await_change(slot, waits::TICK).await?;
             }
             // Time spent waiting for a core is no sleep, so a loaded machine does not end a job.
             if self.is_asleep(slot) {
-                sleep += waited.elapsed().min(2 * TICK);
+                sleep += waited.elapsed().min(2 * waits::TICK);
             }
         }
     }
@@ -90,7 +88,7 @@ impl Actors<'_, '_> {
             || polls.periodic.is_subset(polled)
             || sleep > 2 * polls.period + self.timing.idle();
         let has_rested = sleep >= self.timing.idle()
-            || !polled.is_empty() && quiet >= self.timing.idle() + BUSY_POLLING;
+            || !polled.is_empty() && quiet >= self.timing.idle() + waits::BUSY_POLLING;
         client.transactions == 0 && has_looked && has_rested
     }
 }

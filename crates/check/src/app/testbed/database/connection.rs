@@ -8,10 +8,10 @@ use sqlx::{
     mysql::{MySqlConnectOptions, MySqlRow, MySqlSslMode},
     postgres::{PgConnectOptions, PgRow, PgSslMode},
 };
-use tokio::time::{self, Duration};
+use tokio::time;
 
 use crate::{
-    app::{statement::dialect::Dialect, testbed::database::table::Row},
+    app::{statement::dialect::Dialect, testbed::database::table::Row, waits},
     engine::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured, inconclusive},
@@ -23,8 +23,6 @@ use crate::{
 pub(super) const ROWS_MAX: usize = 200_000;
 /// A longer result is an error.
 const BYTES_MAX: usize = 128 << 20;
-const LOGIN_TIMEOUT: Duration = Duration::from_secs(30);
-const QUERY_TIMEOUT: Duration = Duration::from_secs(120);
 
 pub(super) enum Connection {
     Postgres(Box<PgConnection>),
@@ -33,9 +31,12 @@ pub(super) enum Connection {
 
 impl Connection {
     pub(super) async fn open(url: &str, dialect: Dialect) -> Measured<Self> {
-        let login = time::timeout(LOGIN_TIMEOUT, Self::log_in(url, dialect)).await;
+        let login = time::timeout(waits::DATABASE_LOGIN, Self::log_in(url, dialect)).await;
         login.unwrap_or_else(|_| {
-            inconclusive(format!("the database did not answer in {}", seconds(LOGIN_TIMEOUT)))
+            inconclusive(format!(
+                "the database did not answer in {}",
+                seconds(waits::DATABASE_LOGIN)
+            ))
         })
     }
 
@@ -69,16 +70,17 @@ impl Connection {
             size += row.iter().flatten().map(String::len).sum::<usize>();
             future::ok(size <= BYTES_MAX)
         });
-        match time::timeout(QUERY_TIMEOUT, rows.try_collect()).await {
+        match time::timeout(waits::DATABASE_QUERY, rows.try_collect()).await {
             // The message may quote a value.
             Ok(Err(sqlx::Error::Database(error))) => inconclusive(shorten(error.message(), 500)),
             Ok(_) if size > BYTES_MAX => inconclusive(
                 "there are more than 128 MiB of rows to compare. Use a smaller seed or operation",
             ),
             Ok(rows) => Ok(rows?),
-            Err(_) => {
-                inconclusive(format!("the database did not answer in {}", seconds(QUERY_TIMEOUT)))
-            }
+            Err(_) => inconclusive(format!(
+                "the database did not answer in {}",
+                seconds(waits::DATABASE_QUERY)
+            )),
         }
     }
 

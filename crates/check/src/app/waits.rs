@@ -1,0 +1,103 @@
+//! How long `check-app` waits for each thing, and what it learns about the user's programs to
+//! lengthen those waits.
+
+use std::collections::BTreeMap;
+
+use tokio::time::Duration;
+
+use crate::app::statement::parsed::Label;
+
+// Polling.
+
+/// Between two looks at something that sends no notification, such as a process that falls asleep.
+pub(crate) const TICK: Duration = Duration::from_millis(25);
+/// Before the first look at a server, which usually answers at once.
+pub(crate) const FIRST_TICK: Duration = Duration::from_millis(2);
+
+// Setup and servers.
+
+/// For the user's setup command.
+pub(crate) const SETUP: Duration = Duration::from_secs(600);
+/// For Locklab's own login to the database.
+pub(crate) const DATABASE_LOGIN: Duration = Duration::from_secs(30);
+/// For one of Locklab's own queries.
+pub(crate) const DATABASE_QUERY: Duration = Duration::from_secs(120);
+/// For a connection to a server outside the isolation.
+pub(crate) const OUTSIDE_CONNECT: Duration = Duration::from_secs(10);
+/// For the servers to notice that a client is gone.
+pub(crate) const DISCONNECT: Duration = Duration::from_secs(20);
+/// For Redis to announce a key that has expired.
+pub(crate) const EXPIRY_NOTICE: Duration = Duration::from_millis(200);
+/// For the last output of a process to pass through its pipe.
+pub(crate) const OUTPUT: Duration = Duration::from_millis(150);
+/// For a command to fail while its servers are down. One that retries this long hides no failure.
+pub(crate) const FAILURE_PROBE: Duration = Duration::from_secs(10);
+/// For that command to close its connection after a response.
+pub(crate) const CLIENT_CLOSE: Duration = Duration::from_secs(1);
+
+// Operations.
+
+/// For an application to end a transaction that is still open after its response.
+pub(crate) const OPEN_TRANSACTION: Duration = Duration::from_secs(1);
+/// For the next statement of an application that is still busy after its response.
+pub(crate) const BUSY_AFTER_RESPONSE: Duration = Duration::from_millis(200);
+/// For a clock in whole seconds to move on.
+pub(crate) const NEXT_SECOND: Duration = Duration::from_millis(1_100);
+/// For a response after an injected error. Some applications then never respond.
+pub(crate) const AFTER_REJECTION: Duration = Duration::from_secs(5);
+/// The longest lease that expires before a retry.
+pub(crate) const LEASE: Duration = Duration::from_secs(60);
+/// The least sleep after which an actor counts as waiting: see [`Timing::stall`].
+const STALL: Duration = Duration::from_millis(1_200);
+
+// Work after the response.
+
+/// For such work to begin, in a watched run.
+pub(crate) const LATE_WORK: Duration = Duration::from_secs(4);
+/// Added to the longest delay of such work that was seen.
+pub(crate) const LINGER_MARGIN: Duration = Duration::from_millis(200);
+/// Added to that wait when a write has come too late all the same.
+pub(crate) const LATE_WRITE: Duration = Duration::from_millis(400);
+/// A statement that repeats for no longer than this belongs to the start-up, and is no poll.
+pub(crate) const START_UP_BURST: Duration = Duration::from_millis(900);
+
+// Workers.
+
+/// Between two looks at a worker that is starting.
+pub(crate) const WORKER_START_TICK: Duration = Duration::from_millis(50);
+/// A worker has started once it has sent no new statement for this long.
+pub(crate) const WORKER_SETTLED: Duration = Duration::from_millis(2_500);
+/// The same, if it has not polled twice by then.
+pub(crate) const SLOW_WORKER_SETTLED: Duration = Duration::from_secs(6);
+/// The same, if its polls are already known.
+pub(crate) const RESTARTED_WORKER_SETTLED: Duration = Duration::from_millis(500);
+/// The least sleep after which a worker counts as idle: see [`Timing::idle`].
+const WORKER_IDLE: Duration = Duration::from_millis(120);
+/// A worker that polls without sleeping is idle after this much longer.
+pub(crate) const BUSY_POLLING: Duration = Duration::from_secs(2);
+
+/// How long the user's programs take, as learned from their runs.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Timing {
+    /// The most times that one role sends each statement without concurrency, by label.
+    pub occurrences: BTreeMap<Label, usize>,
+    /// The longest that an operation sleeps between two statements.
+    pub longest_sleep: Duration,
+    /// How long the application goes on after its response.
+    pub linger: Duration,
+    /// The longest that a worker has been quiet before a statement of a job.
+    pub job_gap: Duration,
+}
+
+impl Timing {
+    /// An actor that sleeps this long waits for something that no server reports, such as a message
+    /// or a file lock. A wrong guess changes the order of a run, but not how it is judged.
+    pub(crate) fn stall(&self) -> Duration {
+        STALL + 2 * self.longest_sleep
+    }
+
+    /// A worker that sleeps this long has no job.
+    pub(crate) fn idle(&self) -> Duration {
+        WORKER_IDLE + self.job_gap.mul_f64(1.25)
+    }
+}
