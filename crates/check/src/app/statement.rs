@@ -5,4 +5,5 @@ pub(crate) mod dialect;
 pub(crate) mod footprint;
 pub(crate) mod parsed;
 pub(crate) mod reply;
+pub(crate) mod sql_facts;
 pub(crate) mod sql_text;

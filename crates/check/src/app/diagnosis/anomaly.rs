@@ -20,7 +20,7 @@ use crate::app::{
         ids::{Role, Slot},
         step::{Step, StepIndex},
     },
-    statement::parsed::Kind,
+    statement::sql_facts::{Aggregate, Kind},
     testbed::database::table,
 };
 
@@ -200,7 +200,8 @@ fn read_back(timeline: &Timeline<'_>, harm: &Harm, baseline: &Baseline<'_>) -> O
         timeline.time(write) < timeline.time(*it) && timeline.time(*it) < timeline.time(read)
     })?;
     let twin = timeline.twin(read).filter(|it| timeline[*it].reply == timeline[read].reply)?;
-    let is_total = reader.has("count (") || reader.has("sum (");
+    let is_total =
+        reader.facts.aggregates.iter().any(|it| matches!(it, Aggregate::Count | Aggregate::Sum));
     let is_changed =
         harm.differences.iter().any(|it| matches!(it.kind, DifferenceKind::Changed { .. }));
     let usual: BTreeSet<String> = baseline

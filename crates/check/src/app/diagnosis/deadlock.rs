@@ -6,10 +6,7 @@ use crate::app::{
         vocabulary::{Anomaly, Explanation},
     },
     run::{history::Event, step::StepIndex},
-    statement::{
-        parsed::{Kind, Statement},
-        reply::Conflict,
-    },
+    statement::{parsed::Statement, reply::Conflict, sql_facts::Kind},
 };
 
 const RETRY: &str = "Also retry a transaction that fails with a deadlock.";
@@ -42,10 +39,6 @@ fn row(statement: &Statement) -> &[String] {
     if clauses.filter_values.is_empty() { &clauses.values } else { &clauses.filter_values }
 }
 
-fn is_insert(statement: &Statement) -> bool {
-    statement.normalized.starts_with("insert ")
-}
-
 /// For each step of the cycle, an earlier step of its transaction that `is_held` accepts.
 fn held(
     timeline: &Timeline<'_>,
@@ -70,7 +63,7 @@ fn lock_order(
     let locks_row = |lock: StepIndex, wanted: StepIndex| {
         let [lock, wanted] = [lock, wanted].map(|it| &timeline[it].statement);
         lock.kind == Kind::Write
-            && !lock.has("share")
+            && !lock.facts.is_shared_lock
             && lock.tables == wanted.tables
             && is_same_row(row(lock), row(wanted))
     };
@@ -90,9 +83,9 @@ fn gap_lock(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
     let [own, rival] = held(timeline, cycle, |lock, wanted| {
         let wanted = &timeline[wanted].statement;
         let lock = &timeline[lock];
-        is_insert(wanted)
+        wanted.is_insert()
             && lock.statement.kind == Kind::Write
-            && !is_insert(&lock.statement)
+            && !lock.statement.is_insert()
             && lock.reply.is_empty()
             && wanted.target.as_ref().is_some_and(|it| lock.statement.tables.contains(it))
     })?;
@@ -114,15 +107,16 @@ fn lock_upgrade(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
     let is_one_row = victim.tables == waiter.tables && row(victim) == row(waiter);
     let only_table = victim.tables.first().filter(|_| victim.tables.len() == 1);
     let table =
-        victim.target.as_ref().or(only_table).filter(|_| is_one_row && !is_insert(victim))?;
+        victim.target.as_ref().or(only_table).filter(|_| is_one_row && !victim.is_insert())?;
     let [own, rival] = held(timeline, cycle, |lock, _| {
         let lock = &timeline[lock].statement;
         // An insert reads the tables that its foreign keys refer to.
         let is_key_check =
-            is_insert(lock) && lock.footprint.reads.shares_resource(&victim.footprint.writes);
-        is_key_check || lock.is_locking() && lock.has("share") && lock.tables.contains(table)
+            lock.is_insert() && lock.footprint.reads.shares_resource(&victim.footprint.writes);
+        is_key_check
+            || lock.is_locking() && lock.facts.is_shared_lock && lock.tables.contains(table)
     })?;
-    let (cause, advice) = match is_insert(&timeline[own].statement) {
+    let (cause, advice) = match timeline[own].statement.is_insert() {
         true => (
             format!(
                 "Each insert took a shared lock on the row of {table} that it refers to, so neither can lock that row exclusively."

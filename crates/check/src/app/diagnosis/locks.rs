@@ -9,15 +9,14 @@ use crate::app::{
     judge::{baseline::Baseline, observation::is_refused_lock},
     run::step::{Step, StepIndex},
     statement::{
-        parsed::{Kind, Statement},
+        parsed::Statement,
         reply::Reply,
+        sql_facts::{IfLocked, Kind, Lock, Verb},
     },
 };
 
 fn is_unlock(statement: &Statement) -> bool {
-    ["advisory_unlock", "release_lock", "unlock tables"]
-        .iter()
-        .any(|it| statement.normalized.contains(it))
+    statement.facts.lock == Some(Lock::Release)
 }
 
 fn is_lock(step: &Step) -> bool {
@@ -36,13 +35,8 @@ fn is_same_lock(one: &Step, other: &Step) -> bool {
 fn releases(release: &Step, lock: &Step) -> bool {
     match lock.statement.kind {
         Kind::Redis => {
-            let is_removal = release.statement.is_script()
-                || release
-                    .statement
-                    .commands
-                    .iter()
-                    .any(|(name, _)| name == "DEL" || name == "UNLINK");
-            is_removal && release.written_keys().any(|key| lock.written_keys().any(|it| it == key))
+            release.statement.may_delete_key()
+                && release.written_keys().any(|key| lock.written_keys().any(|it| it == key))
         }
         _ => is_unlock(&release.statement),
     }
@@ -52,7 +46,10 @@ fn releases(release: &Step, lock: &Step) -> bool {
 pub(super) fn ignored_refusal(timeline: &Timeline<'_>) -> Option<Explanation> {
     timeline
         .all()
-        .filter(|it| is_refused_lock(&timeline[*it]) && !timeline[*it].statement.has("skip locked"))
+        .filter(|it| {
+            is_refused_lock(&timeline[*it])
+                && timeline[*it].statement.facts.if_locked != IfLocked::SkipRows
+        })
         .find_map(|lock| {
             let is_retry = |it: StepIndex| is_same_lock(&timeline[lock], &timeline[it]);
             let write = timeline.after(lock).find(|it| timeline.is_lasting_work(*it))?;
@@ -77,7 +74,7 @@ pub(super) fn ignored_empty_lock(
         let is_same = |it: &&Step| it.statement.label() == step.statement.label();
         let is_unexpected = step.statement.is_locking()
             && is_empty(step)
-            && !step.statement.has("skip locked")
+            && step.statement.facts.if_locked != IfLocked::SkipRows
             && baseline
                 .serial
                 .iter()
@@ -139,11 +136,15 @@ pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Expla
 }
 
 fn is_released_at_once(lock: &Step) -> bool {
-    let is_transactional =
-        !lock.statement.tables.is_empty() || lock.statement.normalized.contains("_xact_");
-    is_transactional
-        && lock.transaction.is_none()
-        && !lock.statement.normalized.starts_with("lock ")
+    lock.transaction.is_none() && ends_with_transaction(&lock.statement)
+}
+
+fn ends_with_transaction(lock: &Statement) -> bool {
+    match lock.facts.lock {
+        Some(Lock::TransactionAdvisory) => true,
+        Some(Lock::Tables) => false,
+        _ => !lock.tables.is_empty(),
+    }
 }
 
 /// The lock came before the read, or is the read.
@@ -166,9 +167,8 @@ fn held_before(
     let is_end = |it: &StepIndex| {
         timeline[*it].statement.kind == Kind::End && timeline.share_transaction(lock, *it)
     };
-    if let Some(end) = between
-        .find(is_end)
-        .filter(|_| is_released_at_once(&Step { transaction: None, ..timeline[lock].clone() }))
+    if let Some(end) =
+        between.find(is_end).filter(|_| ends_with_transaction(&timeline[lock].statement))
     {
         let (cause, advice) = match timeline[end].statement.ends_transaction() {
             true => (
@@ -246,14 +246,14 @@ pub(super) fn merged_replacements(timeline: &Timeline<'_>) -> Option<Explanation
     let refill = |delete: StepIndex| {
         timeline.after(delete).find(|it| {
             let statement = &timeline[*it].statement;
-            statement.normalized.starts_with("insert ")
+            statement.is_insert()
                 && statement.target == timeline[delete].statement.target
                 && timeline.is_lasting(*it)
         })
     };
     timeline.all().rev().find_map(|delete| {
         let statement = &timeline[delete].statement;
-        let is_void = statement.normalized.starts_with("delete ") && timeline[delete].reply.is_empty();
+        let is_void = statement.facts.verb == Verb::Delete && timeline[delete].reply.is_empty();
         let twin = timeline.twin(delete).filter(|it| {
             is_void && timeline[*it].statement.clauses.filter_values == statement.clauses.filter_values
         })?;

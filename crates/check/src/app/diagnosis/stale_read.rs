@@ -13,9 +13,11 @@ use crate::app::{
         step::{Step, StepIndex},
     },
     statement::{
-        parsed::{Interior, Kind, Statement},
+        parsed::Statement,
         reply::{Conflict, Reply},
+        sql_facts::{Aggregate, Interior, Kind, Verb},
     },
+    testbed::database::table,
 };
 
 const SERIALIZABLE: &str = "run the transaction at `SERIALIZABLE`, and retry it when it fails";
@@ -43,7 +45,7 @@ pub(super) fn find(
         let is_hidden = step.statement.interior == Interior::HiddenCheck
             || step.statement.interior == Interior::CheckedWrite;
         if footprint.reads.is_empty() && !is_hidden
-            || step.statement.kind == Kind::Write && !is_hidden && !step.statement.has("select")
+            || step.statement.kind == Kind::Write && !is_hidden && !step.statement.facts.has_select
         {
             return None;
         }
@@ -88,7 +90,7 @@ pub(super) fn find(
 }
 
 fn is_aggregate(statement: &Statement) -> bool {
-    ["count (", "sum (", "max (", "min (", "avg ("].iter().any(|it| statement.has(it))
+    !statement.facts.aggregates.is_empty()
 }
 
 /// Whether an `UPDATE` stores the very total that a read has computed.
@@ -135,8 +137,7 @@ fn decided_write(
         let write = &timeline[*it].statement;
         let is_harmed = write.target.as_ref().is_some_and(|it| harmed.contains(it));
         let is_same = write.footprint.writes.shares_key(&step.footprint.reads);
-        let is_call = write.kind == Kind::Call
-            && harmed.iter().any(|it| write.normalized.to_lowercase().ends_with(it));
+        let is_call = write.call_name().is_some_and(|name| harmed.contains(&table::word(name)));
         (!is_call, !is_same, !is_harmed, timeline.time(*it))
     })
 }
@@ -149,7 +150,7 @@ pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Expla
     let is_aggregate = is_aggregate(reader);
     let is_transaction = timeline.share_transaction(read, write);
     let serializable = is_transaction.then_some(Candidate::Serializable);
-    let is_insert = |it: StepIndex| timeline[it].statement.normalized.starts_with("insert ");
+    let is_insert = |it: StepIndex| timeline[it].statement.is_insert();
     let overwrites = writer.clauses.assignments.iter().any(|it| !it.is_relative);
     let is_same_table = writer.target.as_ref().is_some_and(|it| reader.tables.contains(it));
     let explanation = if reader.kind == Kind::Redis {
@@ -166,7 +167,8 @@ pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Expla
                  {table} with `FOR UPDATE` first, and compute and store the total in that transaction."
             ),
         )
-    } else if is_aggregate && reader.has("max (") && is_insert(write) {
+    } else if is_aggregate && reader.facts.aggregates.contains(&Aggregate::Max) && is_insert(write)
+    {
         Explanation::new(
             Anomaly::WriteSkew,
             "Both read the same maximum, and derived their new value from it.",
@@ -223,14 +225,14 @@ fn redis_update(actor: Slot, other: Slot) -> Explanation {
 
 fn one_statement(timeline: &Timeline<'_>, step: StepIndex) -> Explanation {
     let statement = &timeline[step].statement;
-    if statement.normalized.starts_with("create ") {
+    if statement.facts.verb == Verb::Create {
         return Explanation::new(
             Anomaly::CheckThenAct,
             "Both found that the object did not exist, and both created it.",
             "Take an advisory lock before that check, and hold it until the change is committed. `IF NOT EXISTS` alone does not prevent this.",
         );
     }
-    let advice = if statement.normalized.starts_with("insert ") && statement.has("not exists") {
+    let advice = if statement.is_insert() && statement.facts.has_not_exists {
         format!("Add a unique or an exclusion constraint for the condition. Or {SERIALIZABLE}.")
     } else {
         format!("Make the check lock a row that both need, with `FOR UPDATE`. Or {SERIALIZABLE}.")
@@ -274,7 +276,7 @@ fn missing_row(
             "Insert the row into {table} before the call, under a unique constraint, and make the call only if that succeeded."
         ));
     }
-    if !writer.clauses.assignments.is_empty() && writer.normalized.starts_with("insert ") {
+    if !writer.clauses.assignments.is_empty() && writer.is_insert() {
         return Explanation::new(
             Anomaly::LostUpdate,
             "Both found no row, so the second upsert overwrote the first with a value from that read.",

@@ -8,7 +8,7 @@ use crate::app::{
         ids::Slot,
         step::{Step, StepIndex},
     },
-    statement::parsed::Kind,
+    statement::sql_facts::Kind,
 };
 
 /// The place of a step in a [`Timeline`].
@@ -93,9 +93,8 @@ impl<'a> Timeline<'a> {
         if self[step].transaction.is_none() {
             return Some(self.time(step));
         }
-        let is_commit = |it: &StepIndex| {
-            !self[*it].statement.normalized.contains("rollback") && !self[*it].reply.is_error()
-        };
+        let is_commit =
+            |it: &StepIndex| !self[*it].statement.facts.is_rollback && !self[*it].reply.is_error();
         self.end_of(step).filter(is_commit).map(|it| self.time(it))
     }
 

@@ -18,8 +18,9 @@ use crate::{
             step::Step,
         },
         statement::{
-            parsed::{Kind, is_redis_read},
+            parsed::is_redis_read,
             reply::Conflict,
+            sql_facts::{IfLocked, Kind},
         },
     },
     engine::redis_command::KeyId,
@@ -100,7 +101,8 @@ fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledEr
 /// Whether an operation gave up a wait that a pause had prolonged.
 fn has_timed_out(run: &Run, role: Role, ending: &Ending) -> bool {
     let is_timeout = |it: &Step| {
-        it.reply.conflict() == Some(Conflict::LockTimeout) && !it.statement.has("nowait")
+        it.reply.conflict() == Some(Conflict::LockTimeout)
+            && it.statement.facts.if_locked != IfLocked::Fail
     };
     let was_delayed = run.events.iter().any(|event| match *event {
         Event::Waited(index) | Event::Paused(index) => run.steps[index].role() == role,
@@ -125,10 +127,11 @@ fn has_timed_out(run: &Run, role: Role, ending: &Ending) -> bool {
 
 /// Whether a try-lock said that another actor has the lock.
 pub(crate) fn is_refused_lock(step: &Step) -> bool {
-    let statement = &step.statement;
-    let is_try = statement.normalized.contains("pg_try_advisory") || statement.has("get_lock");
-    step.reply.is_empty() && (is_try || statement.has("skip locked") || statement.is_redis_claim())
-        || statement.has("nowait") && step.reply.conflict() == Some(Conflict::LockTimeout)
+    match step.statement.facts.if_locked {
+        IfLocked::Refuse | IfLocked::SkipRows => step.reply.is_empty(),
+        IfLocked::Fail => step.reply.conflict() == Some(Conflict::LockTimeout),
+        IfLocked::Wait => step.statement.is_redis_claim() && step.reply.is_empty(),
+    }
 }
 
 /// Whether a guarded `UPDATE`, or an `INSERT` that ignores conflicts, wrote no row.

@@ -8,7 +8,7 @@ use crate::app::{
         record::Record,
     },
     run::{history::Run, ids::Role, step::Step},
-    statement::parsed::{Kind, Label},
+    statement::{parsed::Label, sql_facts::Kind},
     waits,
 };
 

@@ -17,11 +17,7 @@ use crate::app::{
         ids::Slot,
         step::{SessionId, Stage, Step, StepIndex, Tampering},
     },
-    statement::{
-        catalog::Catalog,
-        parsed::{Kind, Label},
-        reply::Reply,
-    },
+    statement::{catalog::Catalog, parsed::Label, reply::Reply, sql_facts::Kind},
 };
 
 /// The most statements of one run.

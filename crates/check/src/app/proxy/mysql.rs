@@ -17,8 +17,9 @@ use crate::{
         run::step::{SessionId, Tampering},
         statement::{
             dialect::Dialect,
-            parsed::{Interior, Kind, Statement},
+            parsed::Statement,
             reply::{Conflict, Reply},
+            sql_facts::{Interior, Kind, Verb},
             sql_text::Sql,
         },
     },
@@ -168,9 +169,9 @@ impl Relay<'_> {
         let kind = statement.as_ref().map_or(Kind::Incidental, |it| it.kind);
         let interior = statement.as_ref().map_or(Interior::Atomic, |it| it.interior);
         if let Some(statement) = &statement {
-            let starts = |word: &str| statement.normalized.starts_with(word);
-            let unlocks = starts("unlock ") || statement.opens_transaction();
-            self.has_table_locks = starts("lock ") || self.has_table_locks && !unlocks;
+            let verb = statement.facts.verb;
+            let unlocks = verb == Verb::Unlock || statement.opens_transaction();
+            self.has_table_locks = verb == Verb::Lock || self.has_table_locks && !unlocks;
         }
         let can_race_itself = matches!(interior, Interior::CheckedWrite | Interior::HiddenCheck)
             && self.status & (AUTOCOMMIT | IN_TRANSACTION) == AUTOCOMMIT

@@ -15,8 +15,9 @@ use crate::{
         run::step::{SessionId, Tampering},
         statement::{
             dialect::Dialect,
-            parsed::{Interior, Kind, Query, Statement},
+            parsed::{Query, Statement},
             reply::Reply,
+            sql_facts::{Interior, Kind},
             sql_text::Sql,
         },
     },

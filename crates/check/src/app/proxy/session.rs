@@ -11,8 +11,9 @@ use crate::{
         },
         statement::{
             dialect::Dialect,
-            parsed::{Interior, Kind, Label, Query, Statement},
+            parsed::{Label, Query, Statement},
             reply::Reply,
+            sql_facts::{Interior, Kind},
             sql_text::Sql,
         },
     },

@@ -15,7 +15,7 @@ use crate::{
             explorer::Shard,
             findings::{CheckResult, PairResult},
         },
-        statement::{parsed::Kind, reply::Reply},
+        statement::{reply::Reply, sql_facts::Kind},
         testbed::database::table,
     },
     engine::text::list,
@@ -58,7 +58,7 @@ pub(super) fn blind_spots(check: &CheckResult<'_>) -> BTreeSet<String> {
                     .iter()
                     .any(|it| it.to_lowercase().ends_with(&cell.column.to_lowercase())),
                 Reply::Rows { count: 1.., .. } => {
-                    step.statement.has(&cell.column.to_lowercase()) || step.statement.has("*")
+                    step.statement.facts.may_read(&cell.column.to_lowercase())
                 }
                 _ => false,
             })

@@ -12,10 +12,7 @@ use crate::app::{
         step::{Step, Tampering},
     },
     search::findings::Finding,
-    statement::{
-        parsed::{Kind, Statement},
-        reply::Reply,
-    },
+    statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
 };
 
 /// A shorter statement is shown whole.

@@ -23,7 +23,7 @@ use crate::{
             plan::{Fault, FaultKind, Plan},
             step::{Stage, Step, StepIndex, Tampering},
         },
-        statement::parsed::{Kind, Label},
+        statement::{parsed::Label, sql_facts::Kind},
         testbed::{commands::Identity, lifecycle::Testbed},
         waits::{self, Timing},
     },

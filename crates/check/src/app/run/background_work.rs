@@ -7,7 +7,7 @@ use crate::{
         project::ignore::Ignored,
         proxy::idle_log::IdleStatement,
         run::history::Run,
-        statement::parsed::{Kind, Label},
+        statement::{parsed::Label, sql_facts::Kind},
         testbed::lifecycle::Testbed,
         waits,
     },
@@ -116,7 +116,6 @@ fn is_compared_write(idle: &IdleStatement, ignored: &Ignored) -> bool {
             statement.may_change()
                 && !statement.target.as_ref().is_some_and(|it| ignored.has_word(it))
         }
-        Kind::Call => !ignored.has(statement.normalized.trim_start_matches("call ")),
-        _ => false,
+        _ => statement.call_name().is_some_and(|name| !ignored.has(name)),
     }
 }

@@ -20,7 +20,8 @@ use crate::{
             step::{Step, StepIndex},
         },
         statement::{
-            catalog::Catalog, dialect::Dialect, footprint::Footprint, parsed::Kind, reply::Conflict,
+            catalog::Catalog, dialect::Dialect, footprint::Footprint, reply::Conflict,
+            sql_facts::Kind,
         },
         testbed::database::table::Change,
     },

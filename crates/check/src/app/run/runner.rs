@@ -21,7 +21,6 @@ use crate::{
             ids::{Role, Slot},
             plan::{FaultKind, Plan, TracedStep},
         },
-        statement::parsed::Kind,
         testbed::{commands::Identity, lifecycle::Testbed},
         waits::{self, Timing},
     },
@@ -248,12 +247,8 @@ impl<'a> Runner<'a> {
 
     /// The undo log would miss the rows of a new table, and could not remove it.
     async fn require_same_schema(&mut self, run: &Run, conditions: &Conditions) -> Measured<()> {
-        let is_definition = |text: &str| {
-            ["create ", "alter ", "drop ", "rename "].iter().any(|it| text.starts_with(it))
-        };
-        let writes = run.steps.iter().map(|it| &it.statement).filter(|it| it.kind == Kind::Write);
-        let mut parts = writes.flat_map(|it| it.normalized.split(" ; "));
-        if self.testbed.has_undo_log && (conditions.is_warm_up || parts.any(is_definition)) {
+        let has_definition = run.steps.iter().any(|step| step.statement.facts.is_definition);
+        if self.testbed.has_undo_log && (conditions.is_warm_up || has_definition) {
             for store in &mut self.testbed.stores {
                 if store.has_changed_schema().await? {
                     return self.testbed.context.require_copy("an operation changes the schema");

@@ -19,7 +19,7 @@ use crate::app::{
     project::settings::Project,
     run::{cast::Cast, history::Run, ids::Role, step::Step},
     search::explorer::Coverage,
-    statement::{parsed::Interior, reply::Conflict},
+    statement::{reply::Conflict, sql_facts::Interior},
     testbed::database::login::Login,
 };
 

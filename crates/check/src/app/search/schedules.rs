@@ -17,7 +17,7 @@ use crate::{
             actors::{Conditions, Pace},
             history::Run,
             ids::Role,
-            plan::{Fault, FaultKind, Plan, TracedStep},
+            plan::{Fault, FaultKind, Pause, Plan, TracedStep},
             replay_flag::Replay,
             runner::Runner,
             step::Step,
@@ -28,7 +28,7 @@ use crate::{
             findings::PairResult,
             serial_runs::sample,
         },
-        statement::parsed::{Kind, Label},
+        statement::{parsed::Label, sql_facts::Kind},
     },
     engine::{flags::seconds, inconclusive::Measured},
 };
@@ -81,10 +81,18 @@ impl Search<'_, '_> {
     /// Returns false if the statements have changed, so that the schedule no longer applies.
     async fn replay(&mut self, replay: &Replay) -> Measured<bool> {
         let baseline = &self.result.baseline;
-        let plan =
-            Plan { pauses: replay.pauses.clone(), ..baseline.cast.starting_with(replay.first) };
+        let pauses = replay
+            .pauses
+            .iter()
+            .map(|pause| present_id(*pause, baseline.starting_with(replay.first)))
+            .collect();
+        let plan = Plan { pauses, ..baseline.cast.starting_with(replay.first) };
         let varies = baseline.order_varies || baseline.judge.depends_on_chance();
-        let conditions = self.conditions(replay.fault);
+        let conditions =
+            self.conditions(replay.fault.map(|fault| Fault {
+                step: present_id(fault.step, baseline.alone(Role::A)),
+                ..fault
+            }));
         for pass in 0..if varies { VARYING_REPLAY_PASSES } else { REPLAY_PASSES } {
             self.runners[0].testbed.context.progress("Replaying the schedule");
             let run =
@@ -111,15 +119,9 @@ impl Search<'_, '_> {
         let alone = self.result.baseline.alone(Role::A);
         let mut lasting_keys = BTreeSet::new();
         for step in alone.steps_of(Role::A) {
-            let releases = step.statement.is_script()
-                || step
-                    .statement
-                    .commands
-                    .iter()
-                    .any(|(name, _)| name == "DEL" || name == "UNLINK");
             for key in step.written_keys() {
                 // A script that comes back to a key most likely releases it.
-                if !lasting_keys.insert(key.clone()) && releases {
+                if !lasting_keys.insert(key.clone()) && step.statement.may_delete_key() {
                     lasting_keys.remove(&key);
                 }
             }
@@ -345,6 +347,13 @@ impl Search<'_, '_> {
             later.get(failing).map(|(_, step)| step.statement.text.clone());
         Ok(())
     }
+}
+
+/// The id of a step of `--replay`, which may have a former label.
+fn present_id(step: Pause, serial: &Run) -> Pause {
+    let own = serial.performed().filter(|(traced, _)| traced.id.actor == step.actor);
+    let mut same = own.filter(|(_, other)| other.statement.former_label == step.label);
+    same.nth(step.occurrence).map_or(step, |(traced, _)| traced.id)
 }
 
 /// The labels that the workers send in every serial run of both operations.

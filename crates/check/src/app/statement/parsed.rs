@@ -9,7 +9,11 @@ use crate::{
         catalog::Catalog,
         dialect::Dialect,
         footprint::Footprint,
-        sql_text::{Clauses, Sql},
+        sql_facts::{
+            Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
+            interior, target,
+        },
+        sql_text::{Clauses, Sql, Word},
     },
     engine::{
         redis_command::{self, Command},
@@ -18,22 +22,6 @@ use crate::{
     },
 };
 
-/// Statements that neither read nor write rows.
-const SESSION_COMMANDS: [&str; 12] = [
-    "deallocate",
-    "desc",
-    "describe",
-    "discard",
-    "listen",
-    "prepare",
-    "release",
-    "reset",
-    "savepoint",
-    "set",
-    "show",
-    "use",
-];
-const WRITES: [&str; 6] = ["insert", "update", "delete", "merge", "replace", "truncate"];
 /// Redis commands that do not write.
 const REDIS_READS: &str = "DBSIZE EXISTS GET GETBIT GETRANGE HEXISTS HGET HGETALL HKEYS HLEN HMGET \
     HVALS KEYS LINDEX LLEN LPOS LRANGE MGET PFCOUNT PTTL SCAN SCARD SISMEMBER SMEMBERS SMISMEMBER \
@@ -48,42 +36,11 @@ const TEXT_MAX: usize = 158;
 const SOURCE_MAX: usize = 64 << 10;
 
 /// Identifies a statement in every run, whatever its values.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct Label(pub u32);
 
 /// The text of a statement, and the values of its parameters.
 pub(crate) type Query = (String, Vec<String>);
-
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Kind {
-    /// A setting, a ping, a savepoint or a catalog query. It is never held.
-    #[default]
-    Incidental,
-    /// Opens a transaction, which has no effect before its first statement.
-    Begin,
-    /// Ends a transaction, or a part of it.
-    End,
-    Read,
-    /// Writes or locks, or may do so.
-    Write,
-    Redis,
-    /// A request to the stub, or an email.
-    Call,
-}
-
-/// How two copies of one round trip outside a transaction can race each other.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Interior {
-    #[default]
-    Atomic,
-    /// It reads and then writes, so its commit is held.
-    CheckedWrite,
-    /// A trigger or a procedure may do so. Its commit is held too, under a label of its own, which
-    /// keeps older values of `--replay` valid.
-    HiddenCheck,
-    /// It commits on its own, so no pause can be made inside it.
-    Closed,
-}
 
 /// What a client sent. Everything else about a statement is derived from it.
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -105,10 +62,13 @@ pub(crate) struct Statement {
     /// Missing if it is too long to keep.
     source: Option<Source>,
     pub kind: Kind,
-    /// The same in every run.
-    pub normalized: String,
-    /// Replaces the hash of `normalized`.
-    label: Option<Label>,
+    pub facts: SqlFacts,
+    label: Label,
+    /// The label in which a table with a digit in its name counts as a value. Older values of
+    /// `--replay` have it.
+    pub former_label: Label,
+    /// Both labels, if it is a later statement of a batch.
+    labels_in_batch: [Label; 2],
     /// For display: in a message, without long lists of columns, and whole.
     pub text: String,
     pub compact_text: String,
@@ -158,7 +118,7 @@ impl Statement {
     pub(crate) fn sql(batch: &[Query], dialect: Dialect, catalog: &Catalog) -> Self {
         let parsed: Vec<Sql<'_>> =
             batch.iter().map(|(text, _)| Sql::parse(text, dialect)).collect();
-        let parts: Vec<Vec<String>> = parsed.iter().flat_map(Sql::words).collect();
+        let parts: Vec<Vec<Word>> = parsed.iter().flat_map(Sql::words).collect();
         let kinds = || parts.iter().map(|words| classify(words, catalog));
         let display = |is_short| {
             let texts = parsed.iter().zip(batch).map(|(sql, it)| sql.display(&it.1, is_short));
@@ -167,18 +127,24 @@ impl Statement {
         let main = parsed.iter().zip(batch).rfind(|(sql, _)| {
             sql.words().iter().any(|words| classify(words, catalog) >= Kind::Read)
         });
-        let words = || parts.iter().flatten();
+        let names = parts.iter().flatten().map(|word| &word.name);
+        let normalized = [&catalog.tables, &BTreeSet::new()].map(|tables| {
+            parsed.iter().map(|sql| sql.normalized(tables)).collect::<Vec<_>>().join(" ; ")
+        });
         let compact_text = display(true);
         let length: usize = batch.iter().map(|(text, _)| text.len()).sum();
         let mut statement = Self {
             source: (length <= SOURCE_MAX).then(|| Source::Sql(batch.to_vec())),
             kind: kinds().max().unwrap_or_default(),
-            normalized: parsed.iter().map(Sql::normalized).collect::<Vec<_>>().join(" ; "),
+            facts: SqlFacts::of(&parts, parsed.iter().any(Sql::has_star)),
+            label: hash(&normalized[0]),
+            former_label: hash(&normalized[1]),
+            labels_in_batch: normalized.map(|text| hash(&format!("batch {text}"))),
             text: elide(&compact_text, TEXT_MAX),
             compact_text,
             full_text: display(false),
             comment: parsed.iter().find_map(|it| it.comment).map(|it| shorten(it, 200)),
-            tables: words().filter(|word| catalog.tables.contains(*word)).cloned().collect(),
+            tables: names.filter(|name| catalog.tables.contains(*name)).cloned().collect(),
             target: parts.iter().find_map(|words| target(words, catalog)).cloned(),
             clauses: main.map(|(sql, it)| sql.clauses(&it.1)).unwrap_or_default(),
             defeats_undo_log: parts.iter().any(|it| defeats_undo_log(it, dialect, catalog)),
@@ -197,15 +163,15 @@ impl Statement {
         statement
     }
 
-    fn sql_footprint(&self, parts: &[Vec<String>], catalog: &Catalog) -> Footprint {
+    fn sql_footprint(&self, parts: &[Vec<Word>], catalog: &Catalog) -> Footprint {
         let mut footprint = Footprint::default();
         let filter: BTreeSet<String> = self.clauses.filter_values.iter().cloned().collect();
         let values: BTreeSet<String> = self.clauses.values.iter().cloned().collect();
-        let is_unfiltered = filter.is_empty() && !self.normalized.starts_with("insert ");
+        let is_unfiltered = filter.is_empty() && !self.is_insert();
         // A foreign key check decides nothing that the application sees, so it matches no key.
         let no_key = BTreeSet::from([String::new()]);
         for table in &self.tables {
-            if self.has("select") || self.kind == Kind::Read {
+            if self.facts.has_select || self.kind == Kind::Read {
                 footprint.reads.insert(table, &filter);
             }
             if self.kind == Kind::Write {
@@ -214,17 +180,15 @@ impl Statement {
                 neighbours.for_each(|neighbour| footprint.reads.insert(neighbour, &no_key));
             }
         }
-        let is_hidden = |it: &String| catalog.indirect.contains(it) || is_lock_function(it);
+
         let is_in = |tables: &BTreeSet<String>| !self.tables.is_disjoint(tables);
-        let may_cascade = !self.normalized.starts_with("insert ") && is_in(&catalog.cascading);
-        let is_plain = |words: &Vec<String>| {
-            classify(words, catalog) < Kind::Write
-                || WRITES.iter().chain(&["select", "with"]).any(|it| words[0] == *it)
-        };
+        let may_cascade = !self.is_insert() && is_in(&catalog.cascading);
+
         footprint.is_unknown = self.kind >= Kind::Read
             && (self.tables.is_empty()
-                || parts.iter().flatten().any(is_hidden)
-                || !parts.iter().filter(|words| !words.is_empty()).all(is_plain)
+                || parts
+                    .iter()
+                    .any(|words| !words.is_empty() && has_hidden_access(words, catalog))
                 || self.target.is_some() && (may_cascade || is_in(&catalog.triggered)));
         footprint
     }
@@ -236,7 +200,7 @@ impl Statement {
         Self::plain(
             Source::ImplicitCommit(interior),
             Kind::End,
-            label.to_owned(),
+            label,
             "COMMIT (implicit)".to_owned(),
         )
     }
@@ -244,14 +208,16 @@ impl Statement {
     /// This statement as one of `batch`. The first that is a step has the label of the whole batch,
     /// and the others have new ones, so that older values of `--replay` stay valid.
     pub(crate) fn in_batch(self, batch: &mut Option<Self>) -> Self {
-        let whole = batch.take_if(|_| self.kind >= Kind::Read);
-        let label = whole.map_or_else(|| format!("batch {}", self.normalized), |it| it.normalized);
-        self.labelled(hash(&label))
+        let [label, former_label] = match batch.take_if(|_| self.kind >= Kind::Read) {
+            Some(whole) => [whole.label, whole.former_label],
+            None => self.labels_in_batch,
+        };
+        Self { former_label, ..self.labelled(label) }
     }
 
     fn labelled(self, label: Label) -> Self {
         let source = self.source.map(|source| Source::Part(Box::new(source), label));
-        Self { source, label: Some(label), ..self }
+        Self { source, label, ..self }
     }
 
     pub(crate) fn redis(command: &Command) -> Self {
@@ -264,7 +230,7 @@ impl Statement {
         let mut statement = Self::plain(
             Source::Redis(command.clone()),
             Kind::Redis,
-            normalized,
+            &normalized,
             format!("redis: {}", command.text),
         );
         for (name, key) in &command.keys {
@@ -283,16 +249,17 @@ impl Statement {
     /// `name` is the same in every run, such as `POST /v1/charges`.
     pub(crate) fn call(name: &str, text: String) -> Self {
         let source = Source::Call { name: name.to_owned(), text: text.clone() };
-        let mut statement = Self::plain(source, Kind::Call, format!("call {name}"), text);
+        let mut statement = Self::plain(source, Kind::Call, &format!("call {name}"), text);
         statement.footprint.writes.insert(STUB, &BTreeSet::new());
         statement
     }
 
-    fn plain(source: Source, kind: Kind, normalized: String, text: String) -> Self {
+    fn plain(source: Source, kind: Kind, normalized: &str, text: String) -> Self {
         Self {
             source: Some(source),
             kind,
-            normalized,
+            label: hash(normalized),
+            former_label: hash(normalized),
             full_text: text.clone(),
             compact_text: text.clone(),
             text,
@@ -300,13 +267,20 @@ impl Statement {
         }
     }
 
-    /// Whether the normalized text has these words in a row.
-    pub(crate) fn has(&self, words: &str) -> bool {
-        format!(" {} ", self.normalized).contains(&format!(" {words} "))
+    pub(crate) fn is_insert(&self) -> bool {
+        self.facts.verb == Verb::Insert
+    }
+
+    /// The name of an outside call, as `--ignore` takes it.
+    pub(crate) fn call_name(&self) -> Option<&str> {
+        match &self.source {
+            Some(Source::Call { name, .. }) => Some(name),
+            _ => None,
+        }
     }
 
     pub(crate) fn label(&self) -> Label {
-        self.label.unwrap_or_else(|| hash(&self.normalized))
+        self.label
     }
 
     /// Whether it may change rows, keys or the outside world, as opposed to reading or locking.
@@ -320,11 +294,7 @@ impl Statement {
 
     /// Whether it acquires or releases an SQL lock, and does nothing else.
     pub(crate) fn is_locking(&self) -> bool {
-        let clauses = ["for update", "for no key update", "for share", "in share mode"];
-        self.target.is_none()
-            && (self.normalized.split(' ').any(is_lock_function)
-                || ["lock ", "unlock "].iter().any(|it| self.normalized.starts_with(it))
-                || clauses.iter().any(|clause| self.has(clause)))
+        self.target.is_none() && self.facts.lock.is_some()
     }
 
     /// Whether it acquires a Redis key that is free, as a lock does.
@@ -337,14 +307,19 @@ impl Statement {
         self.commands.iter().any(|(name, _)| redis_command::is_script(name))
     }
 
+    /// Whether it deletes a Redis key, or is a script that may.
+    pub(crate) fn may_delete_key(&self) -> bool {
+        self.is_script() || self.commands.iter().any(|(name, _)| name == "DEL" || name == "UNLINK")
+    }
+
     /// Whether it is `BEGIN` or `START TRANSACTION`.
     pub(crate) fn opens_transaction(&self) -> bool {
-        self.kind == Kind::Begin && !self.normalized.starts_with("set ")
+        self.kind == Kind::Begin && self.facts.verb != Verb::Set
     }
 
     /// Whether it ends a whole transaction, and not a savepoint.
     pub(crate) fn ends_transaction(&self) -> bool {
-        self.kind == Kind::End && !self.has("to")
+        self.kind == Kind::End && !self.facts.has_savepoint
     }
 
     /// Whether Redis may delay its reply until there is a job.
@@ -363,106 +338,6 @@ fn hash(text: &str) -> Label {
     Label(text.bytes().fold(0x811c_9dc5, add))
 }
 
-/// The first table after a verb that writes. `FOR UPDATE` is none.
-fn target<'a>(words: &'a [String], catalog: &Catalog) -> Option<&'a String> {
-    let is_clause = |at: usize| at > 0 && ["for", "key"].contains(&words[at - 1].as_str());
-    let verb =
-        (0..words.len()).find(|at| WRITES.contains(&words[*at].as_str()) && !is_clause(*at))?;
-    words[verb..].iter().find(|it| catalog.tables.contains(*it) || catalog.indirect.contains(*it))
-}
-
-fn interior(words: &[String], sql: &Sql<'_>, dialect: Dialect, catalog: &Catalog) -> Interior {
-    let has_any = |names: &BTreeSet<String>| words.iter().any(|word| names.contains(word));
-    let word = |at: usize| words.get(at).map_or("", String::as_str);
-    let writes = word(0) == "with" || WRITES.contains(&word(0));
-    let is_postgres = dialect == Dialect::Postgres;
-    let body_commits = || ["commit", "rollback"].iter().any(|it| sql.mentions(it));
-    match word(0) {
-        "call" if has_any(&catalog.committing) => Interior::Closed,
-        "do" if is_postgres && body_commits() => Interior::Closed,
-        "call" | "do" if is_postgres => Interior::HiddenCheck,
-        "create" if is_postgres && ["table", "schema", "type", "extension"].contains(&word(1)) => {
-            Interior::HiddenCheck
-        }
-        "call" | "do" | "create" | "drop" | "truncate" => Interior::Atomic,
-        _ if has_any(&catalog.routines) || writes && words.iter().any(|it| it == "select") => {
-            Interior::CheckedWrite
-        }
-        _ if writes && (has_any(&catalog.triggered) || has_any(&catalog.indirect)) => {
-            Interior::HiddenCheck
-        }
-        // It reads the other tables from a snapshot.
-        "update" | "delete" | "merge"
-            if words.iter().any(|it| ["join", "using"].contains(&it.as_str()))
-                || word(0) == "update" && words.iter().any(|it| it == "from") =>
-        {
-            Interior::HiddenCheck
-        }
-        _ => Interior::Atomic,
-    }
-}
-
-fn defeats_undo_log(words: &[String], dialect: Dialect, catalog: &Catalog) -> bool {
-    let has_table = words.iter().any(|word| catalog.tables.contains(word));
-    match (dialect, words.first().map_or("", String::as_str)) {
-        // `LOCK TABLES` would also lock the log, or forbid the triggers to write it.
-        (Dialect::Mysql, first) => ["truncate", "lock"].contains(&first) && has_table,
-        (Dialect::Postgres, first) => {
-            first == "refresh" || words.iter().any(|it| is_large_object_function(it))
-        }
-    }
-}
-
-fn is_lock_function(word: &str) -> bool {
-    word.starts_with("pg_") && word.contains("advisory")
-        || ["get_lock", "release_lock", "release_all_locks", "is_free_lock", "is_used_lock"]
-            .contains(&word)
-}
-
-fn is_large_object_function(word: &str) -> bool {
-    let names = ["creat", "create", "from_bytea", "get", "import", "open", "put", "unlink"];
-    word.strip_prefix("lo_").is_some_and(|name| names.contains(&name))
-}
-
-fn classify(words: &[String], catalog: &Catalog) -> Kind {
-    let has = |word: &str| words.iter().any(|it| it == word);
-    let is_indirect = |it: &String| catalog.indirect.contains(it) || is_lock_function(it);
-    let source = words.iter().skip_while(|it| *it != "from").nth(1);
-    let is_catalog = |it: &String| {
-        (it.starts_with("pg_") || it == "information_schema") && !catalog.tables.contains(it)
-    };
-    // The first source may be a subquery.
-    let sources = || words.windows(2).filter(|it| it[0] == "from").map(|it| &it[1]);
-    let reads_catalog = source.is_some_and(is_catalog)
-        || sources().any(is_catalog) && !words.iter().any(|it| catalog.tables.contains(it));
-    match words.first().map_or("", String::as_str) {
-        "start" if has("snapshot") => Kind::Write,
-        "begin" | "start" if !has("atomic") => Kind::Begin,
-        "set" if has("isolation") && !has("session") => Kind::Begin,
-        "commit" | "end" | "rollback" | "abort" => Kind::End,
-        // In MySQL, enabling autocommit commits.
-        "set" if has("autocommit") => Kind::End,
-        "set" if words.iter().any(is_indirect) || has("from") || has("statement") => Kind::Write,
-        "show" | "desc" | "describe" if catalog.is_mutable => Kind::Read,
-        first if SESSION_COMMANDS.contains(&first) => Kind::Incidental,
-        "select" | "with" => {
-            let may_write = |it: &String| is_lock_function(it) || catalog.routines.contains(it);
-            if words.iter().any(|it| is_lock_function(it) || is_large_object_function(it)) {
-                Kind::Write
-            } else if reads_catalog && !catalog.is_mutable {
-                Kind::Incidental
-            } else if words.iter().any(may_write) || WRITES.into_iter().any(has) || has("share") {
-                Kind::Write
-            } else if source.is_some() || words.iter().any(is_indirect) || has("to_regclass") {
-                Kind::Read
-            } else {
-                Kind::Incidental
-            }
-        }
-        _ => Kind::Write,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -470,7 +345,7 @@ mod tests {
     fn statement(text: &str) -> Statement {
         let names = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
         let catalog = Catalog {
-            tables: names(&["products", "type", "bookings", "users", "orders"]),
+            tables: names(&["products", "type", "bookings", "users", "orders", "oauth2_tokens"]),
             indirect: names(&["buy", "offers"]),
             routines: names(&["buy"]),
             committing: names(&["settle"]),
@@ -494,6 +369,10 @@ mod tests {
             ("ROLLBACK TO SAVEPOINT a", Kind::End),
             ("SELECT pg_catalog.now(), stock FROM products", Kind::Read),
             ("SELECT * FROM created_later", Kind::Read),
+            ("SELECT replace(name, 'a', 'b'), truncate(price, 1) FROM products", Kind::Read),
+            (r#"SELECT "share", share, "update", p.delete FROM products p"#, Kind::Read),
+            ("SELECT * FROM products FOR KEY SHARE", Kind::Write),
+            ("WITH gone AS (DELETE FROM products RETURNING id) TABLE gone", Kind::Write),
             ("SET x = 1; SELECT * FROM offers", Kind::Read),
             ("SET @a = (SELECT stock FROM products)", Kind::Write),
             ("SELECT * FROM products FOR UPDATE", Kind::Write),
@@ -557,9 +436,27 @@ mod tests {
     #[test]
     fn labels_stay_valid_for_replay() {
         assert_eq!(hash("a"), Label(0xe40c_292c));
-        assert_eq!(
-            statement("SELECT * FROM \"t\" WHERE a=1").normalized,
-            "select * from t where a = ?"
-        );
+        let tokens = statement("SELECT * FROM \"oauth2_tokens\" WHERE a=1");
+        assert_eq!(tokens.label(), hash("select * from oauth2_tokens where a = ?"));
+        assert_eq!(tokens.former_label, hash("select * from ? where a = ?"));
+    }
+
+    #[test]
+    fn a_lock_has_its_kind_and_its_behaviour_under_contention() {
+        for (text, lock, if_locked) in [
+            ("SELECT * FROM users FOR UPDATE SKIP LOCKED", Some(Lock::Rows), IfLocked::SkipRows),
+            ("LOCK users NOWAIT", Some(Lock::Tables), IfLocked::Fail),
+            (
+                "SELECT pg_try_advisory_xact_lock(1)",
+                Some(Lock::TransactionAdvisory),
+                IfLocked::Refuse,
+            ),
+            ("SELECT pg_advisory_lock(1)", Some(Lock::SessionAdvisory), IfLocked::Wait),
+            ("SELECT RELEASE_LOCK('a')", Some(Lock::Release), IfLocked::Wait),
+            (r#"SELECT get_lock, "nowait" FROM users"#, None, IfLocked::Wait),
+        ] {
+            let facts = statement(text).facts;
+            assert_eq!((facts.lock, facts.if_locked), (lock, if_locked), "{text}");
+        }
     }
 }

@@ -1,5 +1,7 @@
 //! Splits SQL into tokens, which is enough to name, classify and display a statement.
 
+use std::collections::BTreeSet;
+
 use crate::{app::statement::dialect::Dialect, engine::text::shorten};
 
 /// The most characters of a value that are displayed, or compared as a key.
@@ -30,6 +32,7 @@ enum TokenKind {
 struct Token<'a> {
     kind: TokenKind,
     text: &'a str,
+    is_quoted: bool,
     follows_space: bool,
     /// The offset after it in the source.
     end: usize,
@@ -37,13 +40,13 @@ struct Token<'a> {
 
 impl Token<'_> {
     fn is(&self, text: &str) -> bool {
-        self.kind != TokenKind::Literal && self.text.eq_ignore_ascii_case(text)
+        self.kind != TokenKind::Literal && !self.is_quoted && self.text.eq_ignore_ascii_case(text)
     }
 
     /// The value of a literal, a number or a parameter, without quotes.
     fn value(&self, parameters: &[String]) -> Option<String> {
-        let is_constant = self.text.starts_with(|it: char| it.is_ascii_digit())
-            || ["true", "false"].iter().any(|it| self.is(it));
+        let is_number = !self.is_quoted && self.text.starts_with(|it: char| it.is_ascii_digit());
+        let is_constant = is_number || ["true", "false"].iter().any(|it| self.is(it));
         let text = match self.kind {
             TokenKind::Parameter(index) => parameters.get(index)?,
             TokenKind::Literal => self.text,
@@ -52,6 +55,17 @@ impl Token<'_> {
         };
         Some(shorten(text.trim_matches('\''), VALUE_MAX))
     }
+}
+
+/// A keyword or an identifier.
+#[derive(Debug, Clone)]
+pub(super) struct Word {
+    /// In lower case, and without quotes.
+    pub name: String,
+    /// False if it is quoted, or follows a dot.
+    pub may_be_keyword: bool,
+    /// Whether a parenthesis follows.
+    pub is_call: bool,
 }
 
 /// A column that an `UPDATE` sets, or an `INSERT` fills.
@@ -101,7 +115,13 @@ impl<'a> Sql<'a> {
                 parameters += usize::from(matches!(kind, TokenKind::Parameter(_)));
                 let is_word = kind == TokenKind::Word;
                 let text = if is_word { token.trim_matches(['"', '`']) } else { token };
-                tokens.push(Token { kind, text, follows_space, end });
+                tokens.push(Token {
+                    kind,
+                    text,
+                    is_quoted: text.len() < token.len(),
+                    follows_space,
+                    end,
+                });
             }
             comment = token.strip_prefix("/*").and_then(|it| it.strip_suffix("*/")).or(comment);
             follows_space = kind.is_none();
@@ -112,9 +132,9 @@ impl<'a> Sql<'a> {
     /// The source of each statement. `None` if a semicolon may be part of one, as in the body of a
     /// procedure.
     pub(crate) fn statements(&self) -> Option<Vec<&'a str>> {
-        let is_plain = |words: &Vec<String>| {
-            words.first().is_some_and(|first| PLAIN_COMMANDS.split(' ').any(|it| it == first))
-                && !words.iter().any(|it| it == "atomic")
+        let is_plain = |words: &Vec<Word>| {
+            words.first().is_some_and(|first| PLAIN_COMMANDS.split(' ').any(|it| it == first.name))
+                && !words.iter().any(|word| word.may_be_keyword && word.name == "atomic")
         };
         // MySQL executes these comments, which are no tokens.
         let has_code_comment = ["/*!", "/*M!"].iter().any(|it| self.source.contains(it));
@@ -170,22 +190,40 @@ impl<'a> Sql<'a> {
         }
     }
 
-    /// The lower-case words of each statement.
-    pub(crate) fn words(&self) -> Vec<Vec<String>> {
+    /// The words of each statement.
+    pub(super) fn words(&self) -> Vec<Vec<Word>> {
         let statements = self.tokens.split(|token| token.is(";")).filter(|it| !it.is_empty());
         let words = |tokens: &[Token<'_>]| {
-            let words = tokens.iter().filter(|token| token.kind == TokenKind::Word);
-            words.map(|token| token.text.to_lowercase()).collect()
+            let is_at = |index: Option<usize>, symbol| {
+                index.and_then(|index| tokens.get(index)).is_some_and(|token| token.is(symbol))
+            };
+            let words =
+                tokens.iter().enumerate().filter(|(_, token)| token.kind == TokenKind::Word);
+            words
+                .map(|(index, token)| Word {
+                    name: token.text.to_lowercase(),
+                    may_be_keyword: !token.is_quoted && !is_at(index.checked_sub(1), "."),
+                    is_call: is_at(Some(index + 1), "("),
+                })
+                .collect()
         };
         statements.map(words).collect()
     }
 
-    /// The text without values and generated names, which differ between runs.
-    pub(crate) fn normalized(&self) -> String {
+    pub(super) fn has_star(&self) -> bool {
+        self.tokens.iter().any(|token| token.is("*"))
+    }
+
+    /// The text without values and generated names, which differ between runs. A word with a digit
+    /// counts as generated, unless it is one of `tables`.
+    pub(crate) fn normalized(&self, tables: &BTreeSet<String>) -> String {
         let mut words: Vec<&str> = Vec::new();
         for token in &self.tokens {
             let is_value = match token.kind {
-                TokenKind::Word => token.text.contains(|it: char| it.is_ascii_digit()),
+                TokenKind::Word => {
+                    token.text.contains(|it: char| it.is_ascii_digit())
+                        && !tables.contains(&token.text.to_lowercase())
+                }
                 TokenKind::Literal | TokenKind::Parameter(_) => true,
                 TokenKind::Symbol => false,
             };
@@ -259,9 +297,15 @@ fn assignments(tokens: &[Token<'_>]) -> Vec<Assignment> {
         let column = name.last()?.text;
         // `excluded.n` and `VALUES(n)` are the client's value.
         let is_clients = |at: usize| {
-            at >= 2 && ["excluded", "values", "new"].iter().any(|it| value[at - 2].is(it))
+            at >= 2
+                && ["excluded", "values", "new"]
+                    .iter()
+                    .any(|name| value[at - 2].text.eq_ignore_ascii_case(name))
         };
-        let is_relative = (0..value.len()).any(|at| value[at].is(column) && !is_clients(at));
+        let is_column = |token: &Token<'_>| {
+            token.kind == TokenKind::Word && token.text.eq_ignore_ascii_case(column)
+        };
+        let is_relative = (0..value.len()).any(|at| is_column(&value[at]) && !is_clients(at));
         Some(Assignment { column: column.to_lowercase(), is_relative })
     };
     terms.filter_map(assignment).take(TERMS_MAX).collect()
@@ -343,7 +387,7 @@ mod tests {
             (Dialect::Mysql, "UPDATE `t` SET a = 'x\\'y' # z", "UPDATE t SET a = \"é\""),
             (Dialect::Mysql, "ROLLBACK TO SAVEPOINT `s14_x1`", "ROLLBACK TO SAVEPOINT s15_x2"),
         ] {
-            let name = |text| Sql::parse(text, dialect).normalized();
+            let name = |text| Sql::parse(text, dialect).normalized(&BTreeSet::new());
             assert_eq!(name(one), name(other));
             assert_ne!(name(one), name("SELECT b FROM u"));
         }

@@ -8,7 +8,7 @@ use super::Actors;
 use crate::{
     app::{
         run::{history::Event, ids::Slot, step::Stage},
-        statement::parsed::{Kind, Label},
+        statement::{parsed::Label, sql_facts::Kind},
         waits,
     },
     engine::{inconclusive::Measured, scheduler::State},
