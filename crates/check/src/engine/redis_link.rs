@@ -9,7 +9,7 @@ use tokio::{
 
 use crate::engine::{
     redis_command::Command,
-    resp::{self, BUFFER_MAX, Closed, Connection, Frame},
+    resp::{self, Closed, Connection, Frame},
 };
 
 /// Bounds a command that never ends, such as a looping script.
@@ -71,6 +71,13 @@ impl Link {
         Self { client, server, is_subscribed: false, transaction: None }
     }
 
+    /// Accepts commands and replies of up to this many bytes.
+    pub(crate) fn with_limit(mut self, limit: usize) -> Self {
+        self.client.limit = limit;
+        self.server.limit = limit;
+        self
+    }
+
     pub(crate) fn in_transaction(&self) -> bool {
         self.transaction.is_some()
     }
@@ -111,7 +118,7 @@ impl Link {
     /// The reply to the pending command. Its bytes include the messages that came before it.
     async fn await_reply(&mut self, is_blocking: bool) -> Result<Frame, Closed> {
         let mut bytes = Vec::new();
-        while bytes.len() < BUFFER_MAX {
+        while bytes.len() < self.server.limit {
             // A dead client's BLPOP must not consume the element that wakes another one.
             if is_blocking && self.client.is_eof {
                 return Err(Closed::Disconnected);
@@ -127,7 +134,7 @@ impl Link {
                 filled = self.client.fill(), if is_blocking => filled?,
             }
         }
-        Err(resp::oversized())
+        Err(resp::oversized(self.server.limit))
     }
 
     fn is_push(&self, value: &Value) -> bool {

@@ -10,8 +10,8 @@ use tokio::{
 
 use crate::engine::text::shorten;
 
-/// The most bytes that are buffered per connection and direction.
-pub(crate) const BUFFER_MAX: usize = 1 << 20;
+/// The most bytes that a connection buffers by default.
+const BUFFER_MAX: usize = 1 << 20;
 /// The first byte of a TLS handshake.
 pub(crate) const TLS_HANDSHAKE: u8 = 0x16;
 /// The first bytes of all RESP2 and RESP3 types.
@@ -38,18 +38,26 @@ pub(crate) struct Connection {
     buffer: Vec<u8>,
     scanner: Scanner,
     pub is_eof: bool,
+    /// The most bytes that are buffered.
+    pub limit: usize,
 }
 
 impl Connection {
     pub(crate) fn new(stream: TcpStream) -> Self {
         stream.set_nodelay(true).ok();
-        Self { stream, buffer: Vec::new(), scanner: Scanner::default(), is_eof: false }
+        Self {
+            stream,
+            buffer: Vec::new(),
+            scanner: Scanner::default(),
+            is_eof: false,
+            limit: BUFFER_MAX,
+        }
     }
 
     /// Reads more bytes into the buffer. Cancel-safe.
     pub(crate) async fn fill(&mut self) -> Result<(), Closed> {
-        if self.buffer.len() >= BUFFER_MAX {
-            return Err(oversized());
+        if self.buffer.len() >= self.limit {
+            return Err(oversized(self.limit));
         }
         self.buffer.reserve(1 << 14);
         self.is_eof = !matches!(self.stream.read_buf(&mut self.buffer).await, Ok(1..));
@@ -78,8 +86,8 @@ impl Connection {
     }
 }
 
-pub(crate) fn oversized() -> Closed {
-    Closed::Unsupported("sent or requested more than 1 MiB at once".to_owned())
+pub(crate) fn oversized(limit: usize) -> Closed {
+    Closed::Unsupported(format!("sent or requested more than {} MiB at once", limit >> 20))
 }
 
 fn invalid() -> Closed {

@@ -6,6 +6,8 @@
 
 pub(crate) mod clock;
 pub(crate) mod difference;
+pub(crate) mod encoding;
+mod outline;
 pub(crate) mod pattern;
 pub(crate) mod record;
 pub(crate) mod shape;

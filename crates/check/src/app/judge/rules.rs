@@ -5,20 +5,21 @@ mod tests;
 
 use std::collections::BTreeSet;
 
-use serde_json::Value;
-
-use crate::app::{
-    judge::{
-        comparison::{
-            difference::{Cell, Difference, DifferenceKind},
-            pattern::{Pattern, Sample},
-            record::{Effect, Record, Source, text},
-            shape,
+use crate::{
+    app::{
+        judge::{
+            comparison::{
+                difference::{Cell, Difference, DifferenceKind},
+                pattern::{Pattern, Sample},
+                record::{Effect, Record, Source, text},
+                shape::ValuePattern,
+            },
+            outcome::{Outcome, UnhandledError},
+            verdict::Verdict,
         },
-        outcome::{Outcome, UnhandledError},
-        verdict::Verdict,
+        run::{ids::Role, plan::Plan},
     },
-    run::{ids::Role, plan::Plan},
+    engine::redis_command::KeyId,
 };
 
 /// Further runs of one order teach little.
@@ -35,6 +36,13 @@ pub(crate) struct Reference {
 impl Reference {
     pub(crate) fn succeeded(&self) -> &BTreeSet<Role> {
         &self.samples[0].succeeded
+    }
+
+    /// What the values of a Redis key have in common. `None` if no run left the key.
+    pub(crate) fn key_pattern(&self, key: &KeyId) -> Option<ValuePattern<'_>> {
+        let samples =
+            self.samples.iter().filter_map(|sample| Some((sample.keys.get(key)?, sample.clock)));
+        ValuePattern::learn(&samples.collect::<Vec<_>>())
     }
 
     /// Whether both operations run.
@@ -290,22 +298,14 @@ fn stale_cache(outcome: &Outcome, matching: &[&Reference]) -> Option<Harm> {
     let mut nearest = None;
     let mut differences = Vec::new();
     for (key, value) in &outcome.keys {
-        let values = matching.iter().map(|reference| {
-            let samples =
-                reference.samples.iter().filter_map(|it| Some((it.keys.get(key)?, it.clock)));
-            (*reference, samples.collect::<Vec<(&Value, _)>>())
+        let mismatches = matching.iter().filter_map(|reference| {
+            Some((*reference, reference.key_pattern(key)?.mismatch(value, outcome.clock)))
         });
-        let values: Vec<_> = values.filter(|(_, samples)| !samples.is_empty()).collect();
-        if let Some((reference, samples)) = values.first()
-            && !values.iter().any(|(_, samples)| shape::resembles(value, outcome.clock, samples))
-        {
-            nearest = Some(*reference);
-            let cell = Cell {
-                column: String::new(),
-                path: String::new(),
-                value: text(value),
-                serial_value: text(samples[0].0),
-            };
+        let mismatches: Option<Vec<_>> =
+            mismatches.map(|(reference, texts)| Some((reference, texts?))).collect();
+        if let Some((reference, [value, serial_value])) = mismatches.into_iter().flatten().next() {
+            nearest = Some(reference);
+            let cell = Cell { column: String::new(), path: String::new(), value, serial_value };
             differences.push(Difference {
                 source: Source::Redis,
                 name: String::from_utf8_lossy(&key.1).into_owned(),

@@ -5,7 +5,7 @@ use tokio::net::TcpStream;
 
 use crate::{
     app::{
-        proxy::{gate::REJECTION, session::Session},
+        proxy::{gate::REJECTION, peer::MESSAGE_MAX, session::Session},
         run::step::{SessionId, Tampering},
         statement::{parsed::Statement, reply::Reply},
     },
@@ -22,7 +22,7 @@ pub(super) async fn relay(
     session: &mut Session,
 ) -> Result<(), Closed> {
     session.identify(SessionId::Redis(server.local_addr().map_err(|_| Closed::Disconnected)?));
-    let mut link = Link::new(client, server);
+    let mut link = Link::new(client, server).with_limit(MESSAGE_MAX);
     loop {
         let frame = tokio::select! {
             push = link.server.next(resp::reply) => {

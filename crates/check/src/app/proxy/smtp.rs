@@ -22,8 +22,6 @@ use crate::{
 /// The name of every email, as `--ignore` takes it.
 const NAME: &str = "email";
 const RECIPIENTS_MAX: usize = 1_000;
-/// The most characters of a message that are compared.
-const BODY_MAX: usize = 10_000;
 
 pub(super) async fn serve(mut client: Peer, session: &mut Session) -> Result<(), Closed> {
     let mut recipients = Vec::new();
@@ -46,7 +44,12 @@ pub(super) async fn serve(mut client: Peer, session: &mut Session) -> Result<(),
                 recipients.clear();
                 "250 OK"
             }
-            "RCPT" if recipients.len() < RECIPIENTS_MAX => {
+            "RCPT" if recipients.len() == RECIPIENTS_MAX => {
+                return Err(Closed::Unsupported(format!(
+                    "sent an email to more than {RECIPIENTS_MAX} recipients"
+                )));
+            }
+            "RCPT" => {
                 recipients.push(line.split(['<', '>']).nth(1).unwrap_or(&line).to_owned());
                 "250 OK"
             }
@@ -87,7 +90,7 @@ async fn receive(client: &mut Peer, to: &str, session: &mut Session) -> Result<S
         session.finish(Reply::error(REJECTION, None), false).await?;
         return Ok(format!("554 {REJECTION}"));
     }
-    let body = shorten(&body.replace("=\n", ""), BODY_MAX);
+    let body = body.replace("=\n", "").trim().replace(char::is_control, " ");
     let call = Call {
         channel: Channel::Email,
         name: NAME.to_owned(),

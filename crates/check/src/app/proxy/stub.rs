@@ -2,7 +2,7 @@
 
 use std::{io, str::FromStr};
 
-use http_body_util::{BodyExt, Full, Limited};
+use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::{
     Method, Request, Response,
     body::{Bytes, Incoming},
@@ -15,7 +15,8 @@ use tokio::net::TcpStream;
 
 use crate::{
     app::{
-        proxy::{gate::REJECTION, session::Session},
+        judge::comparison::encoding,
+        proxy::{gate::REJECTION, peer::MESSAGE_MAX, session::Session},
         run::{
             exchange::{Call, Channel},
             step::Tampering,
@@ -25,7 +26,6 @@ use crate::{
     engine::{resp::Closed, text::shorten},
 };
 
-const BODY_MAX: usize = 1 << 20;
 /// Parts of the names of parameters whose values are not displayed.
 const SECRET_WORDS: [&str; 5] = ["secret", "password", "token", "api_key", "apikey"];
 const ID_PREFIX: &str = "stub_";
@@ -102,10 +102,15 @@ async fn answer(
     mut session: Session,
 ) -> Result<(u16, String), Closed> {
     let (head, body) = request.into_parts();
-    let Ok(body) = Limited::new(body, BODY_MAX).collect().await else {
-        return Ok(error(413, "invalid_request_error", "The stub accepts at most 1 MiB"));
+    let body = match Limited::new(body, MESSAGE_MAX).collect().await {
+        Ok(body) => body.to_bytes(),
+        Err(error) => {
+            if error.is::<LengthLimitError>() {
+                session.gate.record_violation("sent more than 64 MiB to the stub at once");
+            }
+            return Err(Closed::Disconnected);
+        }
     };
-    let body = body.to_bytes();
     let path = head.uri.path();
     let name = format!("{} {}", head.method, generalized(path));
     let header = |name: &str| head.headers.get(name).and_then(|it| it.to_str().ok());
@@ -113,7 +118,7 @@ async fn answer(
     let mut content = match serde_json::from_slice(&body) {
         Ok(Value::Object(members)) => members,
         _ if is_form || body.is_empty() => form(&body),
-        _ => Map::from_iter([("body".to_owned(), json!(String::from_utf8_lossy(&body)))]),
+        _ => Map::from_iter([("body".to_owned(), json!(encoding::text(&body)))]),
     };
     content.extend(form(head.uri.query().unwrap_or_default().as_bytes()));
     let text = format!("stub: {} {path} {}", head.method, masked(&content));

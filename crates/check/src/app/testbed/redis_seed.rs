@@ -17,7 +17,7 @@ use serde_json::{Value, json};
 use tokio::time::{self, Duration};
 
 use crate::{
-    app::waits,
+    app::{judge::comparison::encoding, waits},
     engine::{
         inconclusive::{Measured, inconclusive},
         redis_command::KeyId,
@@ -28,8 +28,6 @@ use locklab_embedded::Embedded;
 
 const SEED_MAX: usize = 256 << 20;
 const DATABASES: u8 = 16;
-/// The most elements of a key that are compared.
-const ELEMENTS_MAX: usize = 1_000;
 
 /// Each key, with its TTL in ms and its serialized value.
 #[derive(Default, Serialize, Deserialize)]
@@ -133,18 +131,18 @@ impl RedisSeed {
     pub(crate) async fn read(&mut self, (database, key): &KeyId) -> Measured<Option<Value>> {
         self.select(*database).await?;
         let kind: String = cmd("TYPE").arg(key).query_async(&mut self.connection).await?;
-        let last = ELEMENTS_MAX.to_string();
+
         let (name, arguments): (_, &[&str]) = match kind.as_str() {
             "string" => ("MGET", &[]),
             "hash" => ("HGETALL", &[]),
             "set" => ("SMEMBERS", &[]),
-            "list" => ("LRANGE", &["0", &last]),
-            "zset" => ("ZRANGE", &["0", &last, "WITHSCORES"]),
+            "list" => ("LRANGE", &["0", "-1"]),
+            "zset" => ("ZRANGE", &["0", "-1", "WITHSCORES"]),
             _ => return Ok(None),
         };
         let elements: Vec<Option<Vec<u8>>> =
             cmd(name).arg(key).arg(arguments).query_async(&mut self.connection).await?;
-        let texts = elements.iter().flatten().map(|it| String::from_utf8_lossy(it).into_owned());
+        let texts = elements.iter().flatten().map(|it| encoding::text(it));
         let mut texts: Vec<String> = texts.collect();
         Ok(match kind.as_str() {
             "string" => texts.pop().map(Value::String),

@@ -1,22 +1,19 @@
 //! One row that a run changed, one outside call that it made, or one reply that it gave.
 
-use std::{
-    collections::BTreeMap,
-    hash::{DefaultHasher, Hash, Hasher},
-    iter,
-};
+use std::{collections::BTreeMap, iter};
 
 use serde::Serialize;
 use serde_json::{Map, Value};
 
 use crate::app::{
+    judge::comparison::encoding,
     project::ignore::Ignored,
     run::exchange::{Call, Channel},
     testbed::database::table::{Change, Row, Table},
 };
 
-/// Of a longer value, only the start and a digest are compared.
-const VALUE_MAX: usize = 64 << 10;
+/// How many encodings are unwrapped, one inside the other.
+const ENCODINGS_MAX: usize = 4;
 /// Every process has a port of its own, which it may put into a link.
 const LOOPBACK: [&str; 2] = ["127.0.0.1:", "localhost:"];
 
@@ -137,12 +134,10 @@ pub(crate) fn of_calls(calls: &[Call], ignored: &Ignored) -> Vec<Record> {
 
 /// A text as a value whose leaves are texts. JSON is parsed, so that each member varies on its own.
 pub(crate) fn parse(text: &str) -> Value {
-    if text.len() > VALUE_MAX {
-        let mut digest = DefaultHasher::new();
-        text.hash(&mut digest);
-        let start: String = text.chars().take(200).collect();
-        return Value::String(format!("{start}… {:x}", digest.finish()));
-    }
+    let decoded = iter::successors(encoding::decode(text), |inner| encoding::decode(inner))
+        .take(ENCODINGS_MAX)
+        .last();
+    let text = decoded.as_deref().unwrap_or(text);
     let json = text.starts_with(['{', '[']).then(|| serde_json::from_str(text).ok()).flatten();
     json.map_or_else(|| Value::String(without_ports(text)), |it| normalized(&it))
 }

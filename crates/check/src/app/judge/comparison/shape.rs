@@ -6,10 +6,14 @@ use serde_json::Value;
 
 use crate::app::judge::comparison::{
     clock::{self, Clock},
+    outline::Outline,
     record::text,
     tokens,
     variables::{Occurrence, Renaming, Variables},
 };
+
+/// The most characters of a value in a report. All of it is compared.
+const REPORTED_MAX: usize = 2_000;
 
 #[derive(Debug, Clone)]
 pub(super) enum Shape {
@@ -17,6 +21,7 @@ pub(super) enum Shape {
     Object(BTreeMap<String, Shape>),
     Array(Vec<Shape>),
     Words(Vec<Token>),
+    Outline(Outline),
     /// A text whose form varies too. If it is one word, it is still a generated value.
     Opaque(Option<Occurrence>),
     /// It is sometimes NULL.
@@ -85,6 +90,9 @@ impl Learner<'_> {
     }
 
     fn learn_text(&mut self, texts: &[&str], place: &str) -> Shape {
+        if let Some(outline) = Outline::of_binary(texts).filter(|_| !self.is_in_key) {
+            return Shape::Outline(outline);
+        }
         let is_word = |it: &&str| tokens::is_word(it);
         match columns(texts, tokens::words).filter(|it| varies_only(it, is_word)) {
             Some(columns) => {
@@ -96,7 +104,8 @@ impl Learner<'_> {
             None => {
                 let is_one_word = texts.iter().all(|it| !it.contains([' ', '"']));
                 let add = || self.variables.add(texts, place.to_owned(), self.is_in_key);
-                Shape::Opaque(is_one_word.then(add))
+                let outline = Outline::of_text(texts).map(Shape::Outline);
+                outline.unwrap_or_else(|| Shape::Opaque(is_one_word.then(add)))
             }
         }
     }
@@ -200,6 +209,7 @@ impl Matcher<'_> {
             }
             (Shape::Object(_) | Shape::Array(_), _) => false,
             (Shape::Words(shapes), _) => self.matches_tokens(shapes, &tokens::words(&text(value))),
+            (Shape::Outline(outline), _) => outline.mismatch(&text(value)).is_none(),
             (Shape::Opaque(at), _) => at.is_none_or(|at| self.bind(at, &text(value))),
         }
     }
@@ -225,8 +235,17 @@ impl Matcher<'_> {
     /// A value of the run and the value that `shape` expects, for display. `sample` is one that
     /// the shape was learned from.
     pub(super) fn contrast(&self, shape: &Shape, value: &Value, sample: &Value) -> [String; 2] {
+        let texts = match shape {
+            Shape::Words(shapes) => Some(self.contrast_words(shapes, value, sample)),
+            Shape::Outline(outline) => outline.mismatch(&text(value)),
+            _ => None,
+        };
+        let [actual, expected] = texts.unwrap_or_else(|| [value, sample].map(text));
+        around_first_difference(&actual, &expected)
+    }
+
+    fn contrast_words(&self, shapes: &[Token], value: &Value, sample: &Value) -> [String; 2] {
         let actual = text(value);
-        let Shape::Words(shapes) = shape else { return [actual, text(sample)] };
         let own = tokens::words(&actual);
         let sample = text(sample);
         let samples = tokens::words(&sample);
@@ -277,7 +296,7 @@ impl Shape {
             Self::Literal(_) => 0,
             Self::Object(members) => members.values().map(Self::variety).sum(),
             Self::Array(items) => items.iter().map(Self::variety).sum(),
-            Self::Words(_) | Self::Opaque(_) | Self::Any => 1,
+            Self::Words(_) | Self::Outline(_) | Self::Opaque(_) | Self::Any => 1,
         }
     }
 
@@ -293,6 +312,7 @@ impl Shape {
             Self::Object(members) => members.values().any(Self::has_time),
             Self::Array(items) => items.iter().any(Self::has_time),
             Self::Words(tokens) => tokens.iter().any(is_time),
+            Self::Outline(_) => true,
             Self::Literal(_) | Self::Opaque(_) | Self::Any => false,
         }
     }
@@ -311,17 +331,58 @@ impl Shape {
             Self::Object(members) => members.values().all(|it| it.is_compared(variables)),
             Self::Array(items) => items.iter().all(|it| it.is_compared(variables)),
             Self::Words(tokens) => all_compared(tokens, variables),
+            Self::Outline(outline) => outline.is_compared(),
             Self::Opaque(at) => at.is_some_and(|at| variables.is_compared(at.variable)),
             Self::Any => false,
         }
     }
 }
 
-/// Whether a value is like these, each of which comes with the clock of its run.
-pub(crate) fn resembles(value: &Value, clock: Clock, samples: &[(&Value, Clock)]) -> bool {
-    let (values, clocks): (Vec<&Value>, Vec<Clock>) = samples.iter().copied().unzip();
-    let mut variables = Variables::default();
-    let mut learner = Learner { clocks: &clocks, variables: &mut variables, is_in_key: false };
-    let shape = learner.learn(&values, "");
-    Matcher { clock, variables: &variables, renaming: None }.matches(&shape, value)
+/// Two values as a report has them. Long ones are cut around their first difference.
+fn around_first_difference(one: &str, other: &str) -> [String; 2] {
+    let shared = one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
+    let skipped = shared.saturating_sub(REPORTED_MAX / 2);
+    [one, other].map(|value| {
+        let lead = if skipped > 0 { "…" } else { "" };
+        lead.to_owned() + &reported(&value.chars().skip(skipped).collect::<String>())
+    })
+}
+
+/// A value as a report has it.
+pub(super) fn reported(value: &str) -> String {
+    match value.char_indices().nth(REPORTED_MAX) {
+        Some((end, _)) => format!("{}…", &value[..end]),
+        None => value.to_owned(),
+    }
+}
+
+/// What a value outside of a row, such as a Redis key, has in common in several runs.
+pub(crate) struct ValuePattern<'a> {
+    shape: Shape,
+    variables: Variables,
+    sample: &'a Value,
+}
+
+impl<'a> ValuePattern<'a> {
+    /// Each sample comes with the clock of its run. `None` if there is none.
+    pub(crate) fn learn(samples: &[(&'a Value, Clock)]) -> Option<Self> {
+        let (sample, _) = *samples.first()?;
+        let (values, clocks): (Vec<&Value>, Vec<Clock>) = samples.iter().copied().unzip();
+        let mut variables = Variables::default();
+        let shape = Learner { clocks: &clocks, variables: &mut variables, is_in_key: false }
+            .learn(&values, "");
+        variables.find_identifiers();
+        Some(Self { shape, variables, sample })
+    }
+
+    /// The value and the expected one, for display, unless it matches.
+    pub(crate) fn mismatch(&self, value: &Value, clock: Clock) -> Option<[String; 2]> {
+        let mut matcher = Matcher { clock, variables: &self.variables, renaming: None };
+        (!matcher.matches(&self.shape, value))
+            .then(|| matcher.contrast(&self.shape, value, self.sample))
+    }
+
+    pub(crate) fn is_compared(&self) -> bool {
+        self.shape.is_compared(&self.variables)
+    }
 }

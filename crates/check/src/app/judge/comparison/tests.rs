@@ -1,10 +1,15 @@
 //! Learns patterns from written-out runs, and compares other runs with them.
 
-use std::sync::Arc;
+use std::{io::Write, sync::Arc};
+
+use base64::{Engine, prelude::BASE64_STANDARD};
+use flate2::{Compression, write::ZlibEncoder};
+use rand::{RngExt, SeedableRng, rngs::SmallRng};
 
 use super::{
     clock::Clock,
     difference::DifferenceKind,
+    encoding,
     pattern::{Pattern, Sample},
     record::{self, Record},
 };
@@ -92,6 +97,59 @@ fn a_volatile_member_does_not_hide_the_rest_of_its_document() {
     let same = r#"docs|1|{"note": "x", "at": "2026-01-01T00:00:28Z", "n": 2}"#;
     assert_eq!(differences(serial, &[same]), NONE);
     assert_eq!(differences(serial, &[&same.replace("2}", "1}")]), ["docs.a.n: 1 for 2"]);
+}
+
+/// A value with a counter and a time, in some encoding.
+type Encoder = fn(u8, f64) -> String;
+
+fn packed(count: u8, time: f64) -> Vec<u8> {
+    [&b"\0\x11\x01"[..], &time.to_le_bytes(), &[count, 0, 0, 0], b"\xff\xffplan"].concat()
+}
+
+fn compressed(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = ZlibEncoder::new(b"header".to_vec(), Compression::default());
+    encoder.write_all(bytes).unwrap();
+    encoder.finish().unwrap()
+}
+
+#[test]
+fn a_time_hides_no_lost_update_at_any_size_or_in_any_encoding() {
+    let encoders: [Encoder; 7] = [
+        |count, time| {
+            format!(r#"{{"text": "{}", "n": {count}, "at": {time}}}"#, "a".repeat(100_000))
+        },
+        |count, time| format!("{} at {time}, seen {count} times", "word ".repeat(20_000)),
+        |count, time| encoding::text(&packed(count, time)),
+        |count, time| {
+            encoding::text(&[&time.to_be_bytes()[..], &u64::from(count).to_be_bytes()].concat())
+        },
+        |count, time| {
+            encoding::text(
+                &[&b"\x80\x01 at "[..], time.to_string().as_bytes(), b"\xff seen ", &[count]]
+                    .concat(),
+            )
+        },
+        |count, time| encoding::text(&compressed(&packed(count, time))),
+        |count, time| {
+            BASE64_STANDARD.encode(format!(r#"a:2:{{s:1:"n";i:{count};s:2:"at";d:{time};}}"#))
+        },
+    ];
+    for (index, encode) in encoders.into_iter().enumerate() {
+        let row = |count, time| format!("docs|1|{}", encode(count, START + time));
+        let serial = [row(2, 0.123_4), row(2, 10.987_65)];
+        let differences = |run: String| differences([&[&serial[0]], &[&serial[1]]], &[&run]);
+        assert_eq!(differences(row(2, 20.555_5)), NONE, "encoder {index}");
+        let lost = differences(row(1, 20.555_5));
+        assert!(lost.len() == 1 && lost[0].len() < 5_000, "encoder {index}: {lost:?}");
+    }
+}
+
+#[test]
+fn a_random_binary_value_is_a_generated_one() {
+    let row = |seed| {
+        format!("keys|1|{}", encoding::text(&SmallRng::seed_from_u64(seed).random::<[u8; 32]>()))
+    };
+    assert_eq!(differences([&[&row(1)], &[&row(2)]], &[&row(3)]), NONE);
 }
 
 #[test]

@@ -6,7 +6,7 @@ use super::{Item, Pattern, Sample, group, groups};
 use crate::app::judge::comparison::{
     difference::{Cell, Difference, DifferenceKind},
     record::{Effect, Record, Source, text},
-    shape::{Matcher, Shape},
+    shape::{Matcher, Shape, reported},
 };
 
 /// The most unmatched records of a run that are explained.
@@ -115,7 +115,7 @@ fn difference(record: &Record, kind: DifferenceKind) -> Difference {
         name: record.name.clone(),
         row: row
             .filter(|(_, it)| !it.is_null())
-            .map(|(name, it)| (name.clone(), text(it)))
+            .map(|(name, it)| (name.clone(), reported(&text(it))))
             .collect(),
         kind,
         is_unkeyed_call: matches!(record.source, Source::Call | Source::Email)

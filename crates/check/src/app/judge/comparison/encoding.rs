@@ -1,0 +1,79 @@
+//! Unwraps the encodings in which applications store values: hexadecimal, Base64, gzip and zlib.
+//!
+//! A binary value is a text of hexadecimal digits after `\x` or `0x`, as the databases print it.
+
+use std::io::Read;
+
+use base64::{Engine, prelude::BASE64_STANDARD};
+use flate2::read::{GzDecoder, ZlibDecoder};
+
+/// A shorter value may look encoded by chance.
+const ENCODED_MIN: usize = 12;
+/// A cache may put a header of up to this length before the compressed part, as Rails does.
+const HEADER_MAX: usize = 64;
+/// A value that expands further stays compressed.
+const INFLATED_MAX: u64 = 64 << 20;
+
+/// Any bytes as a text, from which [`binary`] gets them back unless they are plain text.
+pub(crate) fn text(bytes: &[u8]) -> String {
+    plain(bytes).map_or_else(|| hexadecimal(bytes), str::to_owned)
+}
+
+fn plain(bytes: &[u8]) -> Option<&str> {
+    let is_binary = |character: char| character.is_control() && !"\t\r\n".contains(character);
+    str::from_utf8(bytes).ok().filter(|text| !text.contains(is_binary))
+}
+
+fn hexadecimal(bytes: &[u8]) -> String {
+    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
+    "\\x".chars().chain(digits.filter_map(|digit| char::from_digit(digit.into(), 16))).collect()
+}
+
+pub(super) fn binary(text: &str) -> Option<Vec<u8>> {
+    from_hexadecimal(text.strip_prefix("\\x").or_else(|| text.strip_prefix("0x"))?)
+}
+
+fn from_hexadecimal(digits: &str) -> Option<Vec<u8>> {
+    let (pairs, []) = digits.as_bytes().as_chunks::<2>() else { return None };
+    let digit = |byte: u8| char::from(byte).to_digit(16);
+    pairs.iter().map(|[high, low]| Some((digit(*high)? * 16 + digit(*low)?) as u8)).collect()
+}
+
+/// The content of a value, if it is wrapped in an encoding. A random token has none.
+pub(super) fn decode(value: &str) -> Option<String> {
+    let content = |bytes: Vec<u8>, may_be_pickle: bool| {
+        let is_pickle = may_be_pickle && matches!(bytes[..], [0x80, 2..=5, .., b'.']);
+        match inflate(&bytes) {
+            Some(inflated) => Some(text(&inflated)),
+            None if bytes.len() < ENCODED_MIN => None,
+            None if is_pickle => Some(hexadecimal(&bytes)),
+            None => plain(&bytes).map(str::to_owned),
+        }
+    };
+    match binary(value) {
+        Some(bytes) => content(bytes, false),
+        None => from_hexadecimal(value).and_then(|bytes| content(bytes, true)).or_else(|| {
+            content(BASE64_STANDARD.decode(value.replace(['\r', '\n'], "")).ok()?, true)
+        }),
+    }
+}
+
+/// The header, and the content of the compressed stream after it. A checksum rules out chance.
+fn inflate(bytes: &[u8]) -> Option<Vec<u8>> {
+    (0..bytes.len().min(HEADER_MAX)).find_map(|start| {
+        let (header, stream) = bytes.split_at(start);
+        let decoder: Box<dyn Read> = match stream {
+            [0x1f, 0x8b, ..] => Box::new(GzDecoder::new(stream)),
+            [0x78, 0x01 | 0x5e | 0x9c | 0xda, ..] => Box::new(ZlibDecoder::new(stream)),
+            _ => return None,
+        };
+        let mut inflated = header.to_vec();
+        let length = decoder.take(INFLATED_MAX).read_to_end(&mut inflated).ok()? as u64;
+        (1..INFLATED_MAX).contains(&length).then_some(inflated)
+    })
+}
+
+/// Bytes for display, with escapes for those that are not printable.
+pub(super) fn readable(bytes: &[u8]) -> String {
+    plain(bytes).map_or_else(|| bytes.escape_ascii().to_string(), str::to_owned)
+}
