@@ -1,6 +1,6 @@
 //! Relays a PostgreSQL connection. Each statement is a step, also if several arrive at once.
 
-use std::{mem, slice};
+use std::{collections::BTreeSet, mem, slice};
 
 use super::{
     gate::{REJECTION, Rewrite},
@@ -54,6 +54,8 @@ struct Relay<'a> {
     in_transaction: bool,
     /// The transaction status of the last `ReadyForQuery`.
     status: u8,
+    /// The user's deferred triggers that the open transaction may have queued.
+    deferred: BTreeSet<String>,
     /// The reply that the client has not seen yet.
     held: Vec<u8>,
 }
@@ -66,6 +68,7 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         is_discarding: false,
         in_transaction: false,
         status: b'I',
+        deferred: BTreeSet::new(),
         held: Vec::new(),
     };
     relay.log_in().await?;
@@ -176,8 +179,46 @@ impl Relay<'_> {
         if is_begin && self.in_transaction && !matches!(until, Until::Executed(_)) {
             self.raise_isolation("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE").await?;
         }
+        if !self.session.in_transaction() {
+            self.deferred.clear();
+        }
         self.client.send(&mem::take(&mut self.held)).await;
         Ok(())
+    }
+
+    /// Waits until a statement may be sent. Before a commit, the user's deferred triggers run as a step
+    /// of their own, so that a pause can come between their checks and the commit.
+    ///
+    /// Returns false if they failed. Their error then answers the commit, which must not be sent.
+    async fn hold(&mut self, statement: Option<Statement>) -> Result<bool, Closed> {
+        let is_commit = statement.as_ref().is_some_and(Statement::is_commit);
+        let is_alive = self.status != b'E' && !self.is_discarding;
+        if is_commit && is_alive && self.session.is_scheduled() && !self.deferred.is_empty() {
+            let names = Vec::from_iter(mem::take(&mut self.deferred)).join(", ");
+            let execute = messages::execute(&format!("SET CONSTRAINTS {names} IMMEDIATE"));
+            self.session.hold(Some(Statement::deferred_triggers())).await?;
+            let request = [execute, message(b'H', b"")].concat();
+            let reply = self.exchange(&request, Until::Executed(1), b"123CN").await?;
+            let has_failed = reply.is_error();
+            if has_failed {
+                self.exchange(&message(b'S', b""), Until::Sync, b"Z").await?;
+                self.exchange(&query("ROLLBACK"), Until::Query, b"CNZ").await?;
+            }
+            self.session.finish(reply, !has_failed).await?;
+            if has_failed {
+                return Ok(false);
+            }
+        }
+        self.deferred.extend(statement.iter().flat_map(|it| self.session.deferred_triggers(it)));
+        self.session.hold(statement).await?;
+        Ok(true)
+    }
+
+    /// Ends the answer to a commit whose deferred triggers have failed.
+    fn end_failed_commit(&mut self, until: Until) {
+        if !matches!(until, Until::Executed(_)) {
+            self.held.extend(message(b'Z', &[self.status]));
+        }
     }
 
     /// Forwards one step. If it can race itself outside a transaction, its commit is another.
@@ -192,21 +233,30 @@ impl Relay<'_> {
         let can_race_itself = matches!(interior, Interior::CheckedWrite | Interior::HiddenCheck)
             && !self.session.in_transaction()
             && !self.is_discarding;
-        self.session.hold(statement).await?;
+        if !self.hold(statement).await? {
+            self.end_failed_commit(until);
+            return Ok(());
+        }
         let is_split = can_race_itself && self.session.is_pausable();
         let request = [&pipeline.bytes, last].concat();
         let reply = match until {
             Until::Query if is_split => {
                 self.exchange(&query("BEGIN"), until, b"CZ").await?;
                 let reply = self.exchange_step(&request, until, b"Z").await?;
-                self.hold_commit(reply, interior).await?;
+                if !self.hold_commit(reply, interior).await? {
+                    self.end_failed_commit(until);
+                    return Ok(());
+                }
                 self.exchange(&query("COMMIT"), until, b"C").await?
             }
             Until::Sync if is_split => {
                 let flushed = [pipeline.bytes.as_slice(), &message(b'H', b"")].concat();
                 let executed = Until::Executed(pipeline.batch.len());
                 let reply = self.exchange_step(&flushed, executed, b"").await?;
-                self.hold_commit(reply, interior).await?;
+                if !self.hold_commit(reply, interior).await? {
+                    self.end_failed_commit(until);
+                    return Ok(());
+                }
                 self.exchange(last, until, b"").await?
             }
             _ => self.exchange_step(&request, until, b"").await?,
@@ -215,9 +265,9 @@ impl Relay<'_> {
         self.session.finish(reply, is_open).await
     }
 
-    async fn hold_commit(&mut self, reply: Reply, interior: Interior) -> Result<(), Closed> {
+    async fn hold_commit(&mut self, reply: Reply, interior: Interior) -> Result<bool, Closed> {
         self.session.finish(reply, true).await?;
-        self.session.hold(Some(Statement::implicit_commit(interior))).await
+        self.hold(Some(Statement::implicit_commit(interior))).await
     }
 
     /// Sends the statements of one `Query` one by one, in the transaction that the server would
@@ -231,7 +281,10 @@ impl Relay<'_> {
         for part in parts {
             let statement = self.part(&((*part).to_owned(), Vec::new()), &mut whole);
             let is_control = statement.opens_transaction() || statement.ends_transaction();
-            self.session.hold(Some(statement)).await?;
+            if !self.hold(Some(statement)).await? {
+                self.end_failed_commit(Until::Query);
+                return Ok(());
+            }
             if !self.in_transaction && !is_control {
                 self.exchange(&query("BEGIN"), Until::Query, b"CZ").await?;
                 is_implicit = true;
@@ -246,8 +299,8 @@ impl Relay<'_> {
                 break;
             }
         }
-        if is_implicit {
-            self.session.hold(Some(Statement::implicit_commit(Interior::HiddenCheck))).await?;
+        if is_implicit && self.hold(Some(Statement::implicit_commit(Interior::HiddenCheck))).await?
+        {
             let reply = self.exchange(&query("COMMIT"), Until::Query, b"CZ").await?;
             self.session.finish(reply, false).await?;
         }
@@ -267,7 +320,10 @@ impl Relay<'_> {
             let statement = self.part(part, &mut whole);
             let is_open = !statement.ends_transaction();
             is_explicit = is_open && (is_explicit || statement.opens_transaction());
-            self.session.hold(Some(statement)).await?;
+            if !self.hold(Some(statement)).await? {
+                self.end_failed_commit(Until::Sync);
+                return Ok(());
+            }
             let request = [&pipeline.bytes[sent..*end], &message(b'H', b"")].concat();
             sent = *end;
             let reply = self.exchange_step(&request, Until::Executed(1), b"").await?;
@@ -276,8 +332,11 @@ impl Relay<'_> {
                 break;
             }
         }
-        if !is_explicit {
-            self.session.hold(Some(Statement::implicit_commit(Interior::HiddenCheck))).await?;
+        if !is_explicit
+            && !self.hold(Some(Statement::implicit_commit(Interior::HiddenCheck))).await?
+        {
+            self.end_failed_commit(Until::Sync);
+            return Ok(());
         }
         let rest = [&pipeline.bytes[sent..], &message(b'S', b"")].concat();
         let reply = self.exchange(&rest, Until::Sync, b"").await?;

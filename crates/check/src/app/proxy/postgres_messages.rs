@@ -38,6 +38,17 @@ pub(super) fn parse(text: &str) -> Vec<u8> {
     message(b'P', &[b"\0", text.as_bytes(), b"\0\0\0"].concat())
 }
 
+/// Executes a statement under a name of Locklab's own, which leaves the client's unnamed one alone.
+pub(super) fn execute(text: &str) -> Vec<u8> {
+    [
+        message(b'C', b"Slocklab\0"),
+        message(b'P', &[b"locklab\0", text.as_bytes(), b"\0\0\0"].concat()),
+        message(b'B', b"locklab\0locklab\0\0\0\0\0\0\0"),
+        message(b'E', b"locklab\0\0\0\0\0"),
+    ]
+    .concat()
+}
+
 /// A `Query` or `Parse` with the text that `rewrite` returns for its own.
 pub(super) fn with_text(
     request: &[u8],

@@ -79,6 +79,17 @@ impl Session {
         Some(Statement::sql(batch, dialect, &catalog))
     }
 
+    /// The user's deferrable triggers that a statement may have queued, quoted for SQL.
+    pub(crate) fn deferred_triggers(&self, statement: &Statement) -> Vec<String> {
+        let traffic = self.gate.borrow();
+        let tables = traffic.catalog.iter().flat_map(|catalog| &catalog.deferred);
+        let is_written =
+            |table: &String| statement.footprint.is_unknown || statement.tables.contains(table);
+        let written =
+            tables.filter(|(table, _)| statement.kind == Kind::Write && is_written(table));
+        written.flat_map(|(_, triggers)| triggers).cloned().collect()
+    }
+
     pub(crate) fn rewrite(&self) -> Option<Rewrite> {
         self.gate.borrow().rewrite
     }

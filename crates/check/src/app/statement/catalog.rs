@@ -16,6 +16,9 @@ pub(crate) struct Catalog {
     pub committing: BTreeSet<String>,
     /// The tables with a trigger or a rule.
     pub triggered: BTreeSet<String>,
+    /// The deferrable triggers of each table, quoted for SQL.
+    #[serde(default)]
+    pub deferred: BTreeMap<String, BTreeSet<String>>,
     /// The tables whose changes a foreign key may cascade.
     pub cascading: BTreeSet<String>,
     /// The tables that a foreign key connects with each table, in either direction.
@@ -33,6 +36,7 @@ impl Catalog {
             "routine" => drop(self.routines.insert(name)),
             "committing" => drop(self.committing.insert(name)),
             "triggered" => drop(self.triggered.insert(name)),
+            "deferred" => drop(self.deferred.entry(name).or_default().insert(other.to_owned())),
             "cascading" => drop(self.cascading.insert(name)),
             _ => {
                 let other = other.to_lowercase();

@@ -49,6 +49,7 @@ enum Source {
     /// One statement of a batch, with the label that it has there.
     Part(Box<Self>, Label),
     ImplicitCommit(Interior),
+    DeferredTriggers,
     Redis(Command),
     Call {
         name: String,
@@ -109,6 +110,7 @@ impl Statement {
                 Self::from(Some(*source.clone())).parsed_again(dialect, catalog).labelled(*label)
             }
             Some(Source::ImplicitCommit(interior)) => Self::implicit_commit(*interior),
+            Some(Source::DeferredTriggers) => Self::deferred_triggers(),
             Some(Source::Redis(command)) => Self::redis(command),
             Some(Source::Call { name, text }) => Self::call(name, text.clone()),
         }
@@ -203,6 +205,15 @@ impl Statement {
             label,
             "COMMIT (implicit)".to_owned(),
         )
+    }
+
+    /// The checks that a commit would begin with, as a step of their own.
+    pub(crate) fn deferred_triggers() -> Self {
+        let text = "COMMIT begins: deferred triggers run".to_owned();
+        let mut statement =
+            Self::plain(Source::DeferredTriggers, Kind::Read, "deferred triggers", text);
+        statement.footprint.is_unknown = true;
+        statement
     }
 
     /// This statement as one of `batch`. The first that is a step has the label of the whole batch,
@@ -317,6 +328,10 @@ impl Statement {
         self.kind == Kind::Begin && self.facts.verb != Verb::Set
     }
 
+    pub(crate) fn is_commit(&self) -> bool {
+        self.kind == Kind::End && !self.facts.is_rollback
+    }
+
     /// Whether it ends a whole transaction, and not a savepoint.
     pub(crate) fn ends_transaction(&self) -> bool {
         self.kind == Kind::End && !self.facts.has_savepoint
@@ -352,7 +367,7 @@ mod tests {
             triggered: names(&["bookings"]),
             cascading: names(&["users"]),
             neighbours: [("orders".to_owned(), names(&["products"]))].into(),
-            is_mutable: false,
+            ..Catalog::default()
         };
         Statement::sql(&[(text.to_owned(), Vec::new())], Dialect::Postgres, &catalog)
     }

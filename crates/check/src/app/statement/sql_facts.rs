@@ -263,6 +263,8 @@ pub(super) fn interior(
 pub(super) fn defeats_undo_log(words: &[Word], dialect: Dialect, catalog: &Catalog) -> bool {
     let verb = keyword(words, 0);
     match dialect {
+        // A table that is rebuilt loses its triggers.
+        _ if ["alter", "drop", "rename"].contains(&verb) => names_any(words, &catalog.tables),
         // `LOCK TABLES` would also lock the log, or forbid the triggers to write it.
         Dialect::Mysql => ["truncate", "lock"].contains(&verb) && names_any(words, &catalog.tables),
         Dialect::Postgres => verb == "refresh" || words.iter().any(is_large_object_function),

@@ -88,6 +88,9 @@ const QUERIES: Queries = Queries {
            CONCAT(IF(non_unique, '', 'UNIQUE '), IFNULL(column_name, ''))
          FROM information_schema.statistics WHERE table_schema",
         in_scope!(),
+        "; SELECT CONCAT('trigger ', trigger_schema, '.', trigger_name), event_object_table
+        FROM information_schema.triggers WHERE trigger_schema",
+        in_scope!(),
         "; SELECT CONCAT('routine ', routine_schema, '.', routine_name), routine_definition
          FROM information_schema.routines WHERE routine_schema",
         in_scope!()

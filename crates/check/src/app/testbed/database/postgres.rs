@@ -84,7 +84,10 @@ const QUERIES: Queries = Queries {
            UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
            WHERE relkind <> 'v' AND relhasrules OR EXISTS (SELECT FROM pg_trigger
              WHERE tgrelid = c.oid AND NOT tgisinternal AND tgname !~ '^locklab_undo')
-           UNION SELECT CASE WHEN (confdeltype::text || confupdtype::text) ~ '[cnd]' AND is_first
+           UNION SELECT 'deferred', relname, format('%I.%I', nspname, tgname), relnamespace
+              FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid
+              JOIN pg_namespace n ON n.oid = relnamespace WHERE tgdeferrable AND NOT tgisinternal
+            UNION SELECT CASE WHEN (confdeltype::text || confupdtype::text) ~ '[cnd]' AND is_first
                              THEN 'cascading' ELSE 'neighbour' END,
                         parent.relname, child.relname::text, parent.relnamespace
            FROM pg_constraint JOIN pg_class parent ON parent.oid = confrelid
@@ -106,7 +109,10 @@ const QUERIES: Queries = Queries {
            FROM pg_class WHERE relkind = 'S'
            UNION ALL SELECT 'constraint ' || conrelid::regclass || '.' || conname,
              pg_get_constraintdef(oid), connamespace FROM pg_constraint
-           UNION ALL SELECT 'routine ' || oid::regprocedure, md5(prosrc), pronamespace FROM pg_proc
+           UNION ALL SELECT 'trigger ' || tgrelid::regclass || '.' || tgname,
+                pg_get_triggerdef(t.oid), relnamespace
+              FROM pg_trigger t JOIN pg_class c ON c.oid = tgrelid WHERE NOT tgisinternal
+            UNION ALL SELECT 'routine ' || oid::regprocedure, md5(prosrc), pronamespace FROM pg_proc
            UNION ALL SELECT 'value ' || t.oid::regtype || '.' || enumlabel, '', typnamespace
            FROM pg_enum JOIN pg_type t ON t.oid = enumtypid
          ) AS objects (object, definition, namespace) WHERE namespace IN ",

@@ -88,8 +88,10 @@ impl Store {
     pub(crate) async fn track(&mut self, has_undo_log: bool) -> Measured<()> {
         self.sequences = self.read_sequences().await?;
         if has_undo_log {
+            self.database.start_log(&self.tables).await?;
+            // With the triggers of the log, so that their loss is a change too.
             self.schema = self.read_schema().await?;
-            return self.database.start_log(&self.tables).await;
+            return Ok(());
         }
         self.contents = Some(self.read_contents().await?);
         Ok(())
@@ -98,9 +100,13 @@ impl Store {
     async fn list_tables(&mut self) -> Measured<Vec<Arc<Table>>> {
         let sql = &self.database.scoped(self.database.queries().columns);
         let mut tables: Vec<Table> = Vec::new();
-        for [table, quoted, is_view, name, data_type, is_key, is_generated] in
-            self.database.connection().texts(sql).await?
-        {
+        let columns = self.database.connection().texts(sql).await?;
+        if columns.len() == ROWS_MAX {
+            return inconclusive(format!(
+                "the schema has more than {ROWS_MAX} columns. Use a smaller seed"
+            ));
+        }
+        for [table, quoted, is_view, name, data_type, is_key, is_generated] in columns {
             let column = Column {
                 name,
                 data_type,
