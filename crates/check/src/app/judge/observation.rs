@@ -31,7 +31,7 @@ const CRASH_SIGNALS: [i32; 6] = [4, 5, 6, 7, 8, 11];
 const PLAIN_SETS: [&str; 6] = ["SET", "SETEX", "PSETEX", "MSET", "HSET", "HMSET"];
 
 pub(crate) fn observe(run: &Run, ignored: &Ignored) -> Outcome {
-    let FinalState { clock, changes, calls, violation, keys, expired_keys } = &run.state;
+    let FinalState { clock, changes, calls, violation, keys, expired_keys, .. } = &run.state;
     let mut outcome = Outcome {
         clock: *clock,
         records: [record::of_rows(changes, ignored), record::of_calls(calls, ignored)].concat(),

@@ -17,7 +17,12 @@ use crate::app::{
         ids::Slot,
         step::{SessionId, Stage, Step, StepIndex, Tampering},
     },
-    statement::{catalog::Catalog, parsed::Label, reply::Reply, sql_facts::Kind},
+    statement::{
+        catalog::Catalog,
+        parsed::{Label, Statement},
+        reply::Reply,
+        sql_facts::Kind,
+    },
 };
 
 /// The most statements of one run.
@@ -46,6 +51,10 @@ pub(crate) struct Client {
     pub accepted: usize,
     /// How many blocking Redis commands, such as `BRPOP`, await their reply.
     pub blocked: usize,
+    /// Whether its worker has taken a job, and may still be running it. It fetches no other meanwhile.
+    pub has_job: bool,
+    /// The queues on which its worker has a blocking fetch at Redis.
+    awaited_queues: BTreeSet<Queues>,
     /// Whether its operation's `prepare` runs, whose statements are neither held nor idle.
     pub is_preparing: bool,
     /// Whether its application also consumes the workers' queue.
@@ -54,18 +63,35 @@ pub(crate) struct Client {
     pub cookies: BTreeMap<String, String>,
 }
 
+/// The arguments of a blocking fetch. Workers may shuffle them.
+pub(super) type Queues = BTreeSet<String>;
+
 /// What a worker sends without a job.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct Polls {
     pub labels: BTreeSet<Label>,
     /// Those that look for a job, and found none.
     pub fetches: BTreeSet<Label>,
-    /// The hashes of its Redis scripts.
-    pub scripts: BTreeSet<String>,
+    /// Those that may take a job: the fetches, and the rarer statements that found nothing.
+    pub claims: BTreeSet<Label>,
+    /// The label of each of its Redis scripts, by hash. A client first sends the script, and later
+    /// only the hash, which has another label.
+    pub scripts: BTreeMap<String, Label>,
     /// The labels that it repeats.
     pub periodic: BTreeSet<Label>,
     /// The longest time between two repeats.
     pub period: Duration,
+}
+
+impl Polls {
+    /// The label under which a statement is known here.
+    pub(crate) fn label_of(&self, statement: &Statement) -> Label {
+        let script = statement.script_hash.as_ref().and_then(|hash| self.scripts.get(hash));
+        script
+            .copied()
+            .filter(|_| !self.labels.contains(&statement.label()))
+            .unwrap_or(statement.label())
+    }
 }
 
 /// What the proxies and the scheduler share.
@@ -182,6 +208,8 @@ impl Gate {
                 step.reply = reply;
                 step.transaction = transaction;
                 step.stage = Stage::Answered;
+                let request = step.request.and_then(|index| traffic.exchanges.get(index));
+                step.follows_response = request.is_some_and(|exchange| exchange.status.is_some());
             }
         });
     }
@@ -193,12 +221,25 @@ impl Gate {
             for (index, step) in (0..).map(StepIndex).zip(&mut traffic.steps) {
                 if step.slot == slot && step.stage == Stage::Answered && !unseen.contains(&index) {
                     step.stage = Stage::Delivered;
+                    step.latency = step.held_at.map_or(Duration::ZERO, |held_at| held_at.elapsed());
                     delivered.push(index);
                 }
             }
             !delivered.is_empty()
         });
         delivered
+    }
+
+    /// Ends a fetch that has found no job, without waiting for its worker's turn. Its client would
+    /// otherwise time out during a long pause.
+    pub(super) fn dismiss(&self, ticket: Ticket<StepIndex>) {
+        self.update(|traffic| {
+            if traffic.run == ticket.run {
+                let step = &mut traffic.steps[ticket.index];
+                step.reply = Reply::Value("nil".to_owned());
+                step.stage = Stage::Delivered;
+            }
+        });
     }
 
     pub(crate) fn tamper(&self, index: StepIndex, tampering: Tampering) {
@@ -225,6 +266,33 @@ impl Gate {
     }
 }
 
+/// A worker runs one job at a time, whatever its threads. Two jobs in one process could not be paused
+/// apart, and would race even in the serial runs.
+impl Gate {
+    /// Waits until no other thread of the worker has a job, or waits at Redis for these queues.
+    /// Cancel-safe.
+    pub(super) async fn begin_fetch(&self, slot: Slot, queues: &Queues) {
+        let is_free = |client: &Client| {
+            !(client.has_job && client.is_scheduled || client.awaited_queues.contains(queues))
+        };
+        let try_begin = |traffic: &mut Traffic| {
+            let client = &mut traffic.clients[slot];
+            is_free(client) && client.awaited_queues.insert(queues.clone())
+        };
+        while !self.0.send_if_modified(try_begin) {
+            self.subscribe().wait_for(|traffic| is_free(&traffic.clients[slot])).await.ok();
+        }
+    }
+
+    pub(super) fn end_fetch(&self, slot: Slot, queues: &Queues) {
+        self.update(|traffic| traffic.clients[slot].awaited_queues.remove(queues));
+    }
+
+    pub(crate) fn set_has_job(&self, slot: Slot, has_job: bool) {
+        self.update(|traffic| traffic.clients[slot].has_job = has_job);
+    }
+}
+
 /// The course of a run.
 impl Gate {
     /// Forgets what the last run sent.
@@ -246,7 +314,10 @@ impl Gate {
 
     /// Holds the statements of a slot from now on.
     pub(crate) fn schedule(&self, slot: Slot) {
-        self.update(|traffic| traffic.clients[slot].is_scheduled = true);
+        self.update(|traffic| {
+            traffic.clients[slot].is_scheduled = true;
+            traffic.clients[slot].has_job = false;
+        });
     }
 
     /// Stops holding the statements of a slot, unless it has a step in progress, or a transaction that
@@ -380,6 +451,9 @@ impl Gate {
             let ticket = Ticket { run: traffic.run, index: traffic.exchanges.len() };
             let is_recorded =
                 !traffic.clients[exchange.slot].is_preparing && ticket.index < STEPS_MAX;
+            if ticket.index == STEPS_MAX {
+                traffic.violation = Some(format!("one run sent more than {STEPS_MAX} requests"));
+            }
             traffic.exchanges.extend(is_recorded.then_some(exchange));
             is_recorded.then_some(ticket)
         })
@@ -451,16 +525,24 @@ impl Traffic {
             if !is_worker && step.statement.is_blocking() {
                 self.background.insert(label);
             }
-            self.idle_log(step.slot).record(step.slot, &step.statement);
+            if !self.idle_log(step.slot).record(step.slot, &step.statement) && !is_worker {
+                self.violation = Some(
+                    "the application sent too many different statements outside of its operations"
+                        .to_owned(),
+                );
+            }
             return Admission::Idle;
         }
         if self.steps.len() == STEPS_MAX {
             self.violation = Some(format!("one run sent more than {STEPS_MAX} statements"));
             return Admission::Free;
         }
-        step.is_poll =
-            is_worker && (self.polls.labels.contains(&label) || step.statement.is_blocking());
+        step.is_poll = is_worker
+            && (self.polls.labels.contains(&self.polls.label_of(&step.statement))
+                || step.statement.is_blocking());
         step.request = self.exchanges.iter().rposition(|it| it.slot == step.slot);
+        let mut pending = self.steps.iter().filter(|other| other.stage < Stage::Delivered);
+        step.overlaps_job = is_worker && pending.any(|other| step.collides_with(other));
         self.steps.push(step);
         Admission::Held(Ticket { run: self.run, index: StepIndex(self.steps.len() - 1) })
     }
@@ -474,7 +556,7 @@ impl Traffic {
             !client.is_scheduled || self.background.contains(&label) || statement.is_blocking();
         // BullMQ gives up a wait that gets no reply, and then takes a job with a script.
         let is_claim = client.has_consumer
-            && statement.script_hash.as_ref().is_some_and(|it| self.polls.scripts.contains(it));
+            && statement.script_hash.as_ref().is_some_and(|it| self.polls.scripts.contains_key(it));
         is_claim
             || is_background && statement.kind != Kind::End && self.polls.fetches.contains(&label)
     }

@@ -47,9 +47,10 @@ impl IdleStatement {
 pub(crate) struct IdleLog(pub BTreeMap<Label, IdleStatement>);
 
 impl IdleLog {
-    pub(crate) fn record(&mut self, slot: Slot, statement: &Statement) {
+    /// Returns false if the log is full.
+    pub(crate) fn record(&mut self, slot: Slot, statement: &Statement) -> bool {
         if self.0.len() >= STATEMENTS_MAX && !self.0.contains_key(&statement.label()) {
-            return;
+            return false;
         }
         let now = Instant::now();
         let entry = self.0.entry(statement.label()).or_insert_with(|| IdleStatement {
@@ -63,6 +64,7 @@ impl IdleLog {
         });
         entry.last_at = now;
         entry.period = entry.period.max(entry.sent_at.insert(slot, now).map(|at| now - at));
+        true
     }
 
     pub(crate) fn record_reply(&mut self, label: Label, reply: &Reply) {

@@ -1,12 +1,18 @@
 //! Relays a Redis connection. Each command that reads or writes keys is a step.
 
 use redis::Value;
-use tokio::net::TcpStream;
+use tokio::{
+    net::TcpStream,
+    time::{self, Duration},
+};
 
 use crate::{
     app::{
         proxy::{gate::REJECTION, peer::MESSAGE_MAX, session::Session},
-        run::step::{SessionId, Tampering},
+        run::{
+            ids::Slot,
+            step::{SessionId, Tampering},
+        },
         statement::{parsed::Statement, reply::Reply},
     },
     engine::{
@@ -15,6 +21,8 @@ use crate::{
         resp::{self, Closed},
     },
 };
+
+const EMPTY_FETCH: &[u8] = b"BLPOP locklab:no-job 0.01\r\n";
 
 pub(super) async fn relay(
     client: TcpStream,
@@ -44,7 +52,22 @@ pub(super) async fn relay(
             session.database = number.and_then(|it| it.parse().ok()).unwrap_or_default();
         }
         let is_exec = command.name == "EXEC";
-        session.hold(link.step(command).map(|it| Statement::redis(&it))).await?;
+        let statement = link.step(command).map(|it| Statement::redis(&it));
+        let is_fetch =
+            is_blocking && statement.is_some() && session.slot.is_some_and(Slot::is_worker);
+        match blocking_timeout(&frame.value).filter(|_| is_fetch) {
+            None => session.hold(statement).await?,
+            Some(timeout) => {
+                let Ok(held) = time::timeout(timeout, session.hold(statement)).await else {
+                    // The worker expects a reply by now, and Redis has the right one for its protocol.
+                    session.withdraw();
+                    let response = link.exchange(EMPTY_FETCH, true).await?;
+                    link.client.send(&response.bytes).await;
+                    continue;
+                };
+                held?;
+            }
+        }
         if session.must(Tampering::Reject) {
             if is_exec {
                 link.exchange(b"DISCARD\r\n", false).await?;
@@ -59,5 +82,45 @@ pub(super) async fn relay(
         let reply = if is_error { Reply::error(&summary, None) } else { Reply::Value(summary) };
         session.finish(reply, false).await?;
         link.client.send(&response.bytes).await;
+    }
+}
+
+/// How long a blocking command waits for an element. `None` if it waits forever.
+fn blocking_timeout(command: &Value) -> Option<Duration> {
+    let Value::Array(items) = command else { return None };
+    let word = |item: &Value| match item {
+        Value::BulkString(bytes) => Some(str::from_utf8(bytes).ok()?.to_uppercase()),
+        _ => None,
+    };
+    let number = |item: &Value| word(item)?.parse::<f64>().ok();
+    let seconds = match word(items.first()?)?.as_str() {
+        "WAIT" | "WAITAOF" => return None,
+        "BLMPOP" | "BZMPOP" => number(items.get(1)?)?,
+        "XREAD" | "XREADGROUP" => {
+            let mut rest = items.iter().skip_while(|item| word(item).as_deref() != Some("BLOCK"));
+            number(rest.nth(1)?)? / 1_000.0
+        }
+        _ => number(items.last()?)?,
+    };
+    Duration::try_from_secs_f64(seconds).ok().filter(|timeout| !timeout.is_zero())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn each_blocking_command_has_its_timeout_elsewhere() {
+        for (command, seconds) in [
+            ("BRPOP a b 2", Some(2.0)),
+            ("BZPOPMIN a 0", None),
+            ("blmpop 0.5 1 a LEFT", Some(0.5)),
+            ("XREADGROUP GROUP g c block 1500 STREAMS s >", Some(1.5)),
+            ("XREAD STREAMS s 0", None),
+        ] {
+            let words = command.split(' ').map(|word| Value::BulkString(word.into()));
+            let timeout = blocking_timeout(&Value::Array(words.collect()));
+            assert_eq!(timeout, seconds.map(Duration::from_secs_f64), "{command}");
+        }
     }
 }

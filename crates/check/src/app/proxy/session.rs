@@ -2,9 +2,11 @@
 
 use std::{mem, net::SocketAddr, sync::Arc};
 
+use tokio::time::{Duration, Instant};
+
 use crate::{
     app::{
-        proxy::gate::{Admission, Gate, Rewrite, Ticket},
+        proxy::gate::{Admission, Gate, Queues, Rewrite, Ticket},
         run::{
             ids::Slot,
             step::{SessionId, Stage, Step, StepIndex, Tampering},
@@ -39,6 +41,10 @@ pub(crate) struct Session {
     step: Option<Ticket<StepIndex>>,
     /// The label of the statement in progress, if that is in the idle log.
     idle_label: Option<Label>,
+    /// Whether the statement in progress may give a worker a job.
+    is_claim: bool,
+    /// The queues of its blocking fetch, while that is at Redis.
+    fetch: Option<Queues>,
 }
 
 impl Session {
@@ -57,6 +63,8 @@ impl Session {
             preamble: Vec::new(),
             step: None,
             idle_label: None,
+            is_claim: false,
+            fetch: None,
         }
     }
 
@@ -119,6 +127,12 @@ impl Session {
         }
         let label = statement.label();
         let is_blocking = statement.is_blocking();
+        self.is_claim = slot.is_worker() && {
+            let polls = &self.gate.borrow().polls;
+            polls.claims.contains(&polls.label_of(&statement))
+        };
+        let queues = (is_blocking && slot.is_worker())
+            .then(|| statement.clauses.values.iter().cloned().collect());
         let step = Step {
             slot,
             statement,
@@ -131,6 +145,10 @@ impl Session {
             database: self.database,
             is_poll: false,
             tampering: None,
+            overlaps_job: false,
+            follows_response: false,
+            held_at: Some(Instant::now()),
+            latency: Duration::ZERO,
         };
         match self.gate.hold(step) {
             Admission::Held(ticket) => self.step = Some(ticket),
@@ -145,8 +163,30 @@ impl Session {
         if self.must(Tampering::Discard) {
             return Err(Closed::Disconnected);
         }
+        // Until the workers' polls are known, every blocking command may be a fetch.
+        let is_fetch = self.is_claim || self.gate.borrow().polls.labels.is_empty();
+        if let Some(queues) = queues.filter(|_| is_fetch) {
+            self.gate.begin_fetch(slot, &queues).await;
+            self.fetch = Some(queues);
+        }
         self.count_blocked(is_blocking);
         Ok(())
+    }
+
+    /// Gives up the statement of a [`Self::hold`] that was cancelled.
+    pub(crate) fn withdraw(&mut self) {
+        self.idle_label = None;
+        self.is_claim = false;
+        if let Some(ticket) = self.step.take() {
+            self.gate.dismiss(ticket);
+        }
+    }
+
+    /// Returns whether the statement in progress was a blocking fetch.
+    fn end_fetch(&mut self) -> bool {
+        let Some((slot, queues)) = self.slot.zip(self.fetch.take()) else { return false };
+        self.gate.end_fetch(slot, &queues);
+        true
     }
 
     /// Whether its statements are steps at present.
@@ -171,6 +211,12 @@ impl Session {
         in_transaction: bool,
     ) -> Result<(), Closed> {
         let is_lost = self.must(Tampering::LoseReply);
+        let is_claim = mem::take(&mut self.is_claim);
+        if let Some(slot) = self.slot.filter(|_| is_claim && !reply.is_empty() && !reply.is_error())
+        {
+            self.gate.set_has_job(slot, true);
+        }
+        let has_found_no_job = self.end_fetch() && reply.is_empty();
         self.count_transaction(in_transaction && (self.has_steps || self.is_pausable()));
         self.count_blocked(false);
         if let Some((slot, label)) = self.slot.zip(self.idle_label.take()) {
@@ -179,7 +225,9 @@ impl Session {
         let transaction =
             self.transaction.or_else(|| in_transaction.then(|| self.gate.new_transaction_id()));
         self.transaction = transaction.filter(|_| in_transaction);
-        if let Some(ticket) = self.step {
+        if has_found_no_job {
+            self.withdraw();
+        } else if let Some(ticket) = self.step {
             let has_committed =
                 !in_transaction && self.inspect(|step| step.statement.interior == Interior::Closed);
             self.gate.answer(ticket, reply, transaction.filter(|_| !has_committed));
@@ -224,6 +272,7 @@ impl Drop for Session {
                 self.transaction,
             );
         }
+        self.end_fetch();
         self.count_transaction(false);
         self.count_blocked(false);
         if let Some(slot) = self.slot {

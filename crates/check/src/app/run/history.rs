@@ -78,6 +78,12 @@ pub(crate) struct FinalState {
     /// The values of the Redis keys that are compared, and that exist.
     pub keys: Vec<(KeyId, Value)>,
     pub expired_keys: BTreeSet<Vec<u8>>,
+    /// The Redis keys in which a job still waits for its time.
+    #[serde(default)]
+    pub delay_queues: BTreeSet<String>,
+    /// Whether the run set Redis keys that could not be read back.
+    #[serde(default)]
+    pub has_unread_keys: bool,
 }
 
 #[derive(Clone, Serialize, Deserialize)]

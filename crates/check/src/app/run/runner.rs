@@ -36,8 +36,9 @@ use crate::{
 
 /// The most rows of an invariant's result that are kept.
 const VIOLATIONS_MAX: usize = 10;
-/// The most Redis keys that are compared.
-const KEYS_MAX: usize = 200;
+/// The most Redis keys of one run that are compared, and how many earlier runs add to those.
+const KEYS_MAX: usize = 1_000;
+const REMEMBERED_KEYS_MAX: usize = 200;
 
 /// What the first runs have taught about the application. Every testbed gets a copy.
 #[derive(Clone, Default)]
@@ -48,7 +49,7 @@ pub(crate) struct Calibration {
     pub restart_reason: Option<String>,
     /// Whether commands send their requests through Locklab, which then sees the responses.
     pub is_relayed: bool,
-    /// The Redis keys that are compared.
+    /// The Redis keys that earlier runs have set. They are compared also if a run leaves them alone.
     pub keys: BTreeSet<KeyId>,
 }
 
@@ -269,11 +270,14 @@ impl<'a> Runner<'a> {
         };
         let Some(redis) = &mut self.testbed.redis else { return Ok(state) };
         state.expired_keys = redis.expired_keys().await?;
+        if run.plan.order.contains(&Role::Worker) {
+            state.delay_queues = redis.delay_queues().await?;
+        }
+        let own = observation::cache_keys(run);
+        state.has_unread_keys = own.len() > KEYS_MAX;
         let known = &mut self.calibration.keys;
-        known.extend(
-            observation::cache_keys(run).into_iter().take(KEYS_MAX.saturating_sub(known.len())),
-        );
-        for key in &*known {
+        known.extend(own.iter().take(REMEMBERED_KEYS_MAX.saturating_sub(known.len())).cloned());
+        for key in own.iter().take(KEYS_MAX).chain(&*known).collect::<BTreeSet<_>>() {
             state.keys.extend(redis.read(key).await?.map(|value| (key.clone(), value)));
         }
         Ok(state)

@@ -6,6 +6,7 @@ use std::{
 };
 
 use serde::{Deserialize, Serialize};
+use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
@@ -13,6 +14,7 @@ use crate::{
         statement::{
             parsed::{Statement, is_redis_read},
             reply::Reply,
+            sql_facts::Kind,
         },
     },
     engine::redis_command::KeyId,
@@ -81,11 +83,40 @@ pub(crate) struct Step {
     /// Whether a worker also sends it while it is idle. It then runs without a pause.
     pub is_poll: bool,
     pub tampering: Option<Tampering>,
+    /// Whether its worker had another step on the same rows in progress, as two jobs at once have.
+    #[serde(default)]
+    pub overlaps_job: bool,
+    /// Whether the application had already responded when the server answered.
+    #[serde(default)]
+    pub follows_response: bool,
+    /// When it reached the gate.
+    #[serde(skip)]
+    pub held_at: Option<Instant>,
+    /// How long its client had to wait for the reply.
+    #[serde(skip)]
+    pub latency: Duration,
 }
 
 impl Step {
     pub(crate) fn role(&self) -> Role {
         self.slot.role()
+    }
+
+    /// Whether two connections of one process work on the same rows.
+    pub(crate) fn collides_with(&self, other: &Self) -> bool {
+        let [own, rival] = [self, other].map(|step| &step.statement);
+        let is_sql = |step: &Self| {
+            !step.is_poll
+                && matches!(step.statement.kind, Kind::Read | Kind::Write)
+                && !step.statement.is_insert()
+        };
+        self.slot == other.slot
+            && self.session != other.session
+            && is_sql(self)
+            && is_sql(other)
+            && !own.tables.is_disjoint(&rival.tables)
+            && own.clauses.filter_values == rival.clauses.filter_values
+            && (own.label() == rival.label() || own.may_change() || rival.may_change())
     }
 
     /// The first key of each of its Redis commands that may write.

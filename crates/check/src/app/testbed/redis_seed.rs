@@ -17,7 +17,10 @@ use serde_json::{Value, json};
 use tokio::time::{self, Duration};
 
 use crate::{
-    app::{judge::comparison::encoding, waits},
+    app::{
+        judge::comparison::{clock, encoding},
+        waits,
+    },
     engine::{
         inconclusive::{Measured, inconclusive},
         redis_command::KeyId,
@@ -28,6 +31,14 @@ use locklab_embedded::Embedded;
 
 const SEED_MAX: usize = 256 << 20;
 const DATABASES: u8 = 16;
+
+/// A queue's sorted set with one of these words in its name holds jobs that have not run yet,
+const PENDING_WORDS: [&str; 5] = ["delayed", "retry", "schedule", "scheduled", "unacked"];
+/// and one with these holds others, whatever their scores.
+const DONE_WORDS: [&str; 7] =
+    ["completed", "dead", "failed", "finished", "marker", "started", "wip"];
+/// The units of a score that is a time: seconds, milliseconds, and BullMQ's.
+const SCORES_PER_SECOND: [f64; 3] = [1.0, 1e3, 4_096e3];
 
 /// Each key, with its TTL in ms and its serialized value.
 #[derive(Default, Serialize, Deserialize)]
@@ -40,6 +51,8 @@ pub(crate) struct RedisSeed {
     restore: redis::Pipeline,
     /// The server's counts of writes and of expired keys, after the last restore.
     counts: (u64, u64),
+    /// The delayed jobs of the seed, such as recurring ones.
+    seeded_delays: BTreeMap<String, u64>,
 }
 
 impl RedisSeed {
@@ -56,7 +69,13 @@ impl RedisSeed {
         let mut subscriber = client.get_async_pubsub().await?;
         subscriber.psubscribe("__keyevent@*__:expired").await?;
         let expirations = subscriber.into_on_message();
-        Ok(Self { connection, expirations, restore: redis::pipe(), counts: (0, 0) })
+        Ok(Self {
+            connection,
+            expirations,
+            restore: redis::pipe(),
+            counts: (0, 0),
+            seeded_delays: BTreeMap::new(),
+        })
     }
 
     pub(crate) async fn dump(&mut self) -> Measured<RedisDump> {
@@ -91,6 +110,7 @@ impl RedisSeed {
     pub(crate) async fn save(&mut self) -> Measured<()> {
         let dump = self.dump().await?;
         self.remember(&dump);
+        self.seeded_delays = self.count_delayed_jobs().await?;
         self.counts = self.read_counts().await?;
         Ok(())
     }
@@ -153,6 +173,68 @@ impl RedisSeed {
             "set" => Some(json!(BTreeSet::from_iter(texts))),
             _ => Some(json!(texts)),
         })
+    }
+
+    /// The keys in which more jobs wait for their time than in the seed.
+    pub(crate) async fn delay_queues(&mut self) -> Measured<BTreeSet<String>> {
+        let counts = self.count_delayed_jobs().await?.into_iter();
+        let grown = counts.filter(|(key, count)| {
+            *count > self.seeded_delays.get(key).copied().unwrap_or_default()
+        });
+        Ok(grown.map(|(key, _)| key).collect())
+    }
+
+    /// Queues keep delayed jobs in a sorted set, scored by their time. Dramatiq has a hash.
+    async fn count_delayed_jobs(&mut self) -> Measured<BTreeMap<String, u64>> {
+        let info: InfoDict = cmd("INFO").arg("keyspace").query_async(&mut self.connection).await?;
+        let now = clock::unix_now();
+        let mut counts = BTreeMap::new();
+        for database in
+            (0..DATABASES).filter(|number| info.contains_key(&format!("db{number}").as_str()))
+        {
+            self.select(database).await?;
+            for key in self.scan(["TYPE", "zset"]).await? {
+                let name = String::from_utf8_lossy(&key).into_owned();
+                let has_any = |words: &[&str]| {
+                    name.split(|it: char| !it.is_alphanumeric()).any(|word| words.contains(&word))
+                };
+                let mut count = redis::pipe();
+                if has_any(&PENDING_WORDS) {
+                    count.cmd("ZCARD").arg(&key);
+                } else if has_any(&DONE_WORDS) {
+                    continue;
+                } else {
+                    for unit in SCORES_PER_SECOND {
+                        count.cmd("ZCOUNT").arg(&key).arg(now * unit).arg(2.0 * now * unit);
+                    }
+                }
+                let count: Vec<u64> = count.query_async(&mut self.connection).await?;
+                counts.insert(name, count.iter().sum());
+            }
+            for key in self.scan(["MATCH", "*.DQ.msgs"]).await? {
+                let count = cmd("HLEN").arg(&key).query_async(&mut self.connection).await?;
+                counts.insert(String::from_utf8_lossy(&key).into_owned(), count);
+            }
+        }
+        Ok(counts)
+    }
+
+    async fn scan(&mut self, filter: [&str; 2]) -> Measured<Vec<Vec<u8>>> {
+        let mut keys = Vec::new();
+        let mut cursor = 0;
+        loop {
+            let (next, found): (u64, Vec<Vec<u8>>) = cmd("SCAN")
+                .arg(cursor)
+                .arg(&filter)
+                .arg(&["COUNT", "10000"])
+                .query_async(&mut self.connection)
+                .await?;
+            keys.extend(found);
+            cursor = next;
+            if cursor == 0 {
+                return Ok(keys);
+            }
+        }
     }
 
     /// How long a key has left, if it exists and has a TTL.

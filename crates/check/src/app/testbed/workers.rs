@@ -86,7 +86,12 @@ fn polls(log: &IdleLog) -> Polls {
     Polls {
         labels: labels(|_| true),
         fetches: labels(|it| it.has_been_empty && (it.is_periodic() || it.statement.is_blocking())),
-        scripts: log.0.values().filter_map(|it| it.statement.script_hash.clone()).collect(),
+        claims: labels(|it| it.has_been_empty),
+        scripts: log
+            .0
+            .iter()
+            .filter_map(|(label, it)| Some((it.statement.script_hash.clone()?, *label)))
+            .collect(),
         periodic: labels(IdleStatement::is_periodic),
         period: log.0.values().filter_map(|it| it.period).max().unwrap_or_default(),
     }

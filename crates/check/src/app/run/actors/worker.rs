@@ -19,6 +19,7 @@ impl Actors<'_, '_> {
     pub(super) async fn worker_state(&mut self, slot: Slot) -> Measured<State<Label>> {
         let mut since = Instant::now();
         let mut sleep = Duration::ZERO;
+
         // The polls that have found nothing since the last progress.
         let mut polled = BTreeSet::new();
         loop {
@@ -35,6 +36,7 @@ impl Actors<'_, '_> {
                 self.progress += 1;
                 since = Instant::now();
                 sleep = Duration::ZERO;
+
                 polled.clear();
             }
             self.traffic.mark_unchanged();
@@ -51,7 +53,16 @@ impl Actors<'_, '_> {
             if is_blocked.is_some() || !self.is_busy_worker(slot) {
                 return Ok(State::Waiting);
             }
-            if self.is_idle(slot, since.elapsed(), sleep, &polled) {
+            let mut has_job = self.traffic.borrow().clients[slot].has_job;
+            let is_quiet = since.elapsed() >= self.timing.idle() + waits::BUSY_POLLING;
+            if has_job && (sleep >= self.timing.idle() || is_quiet) {
+                // Its job has ended. It is idle only if it now finds no other.
+                self.testbed.gate().set_has_job(slot, false);
+                has_job = false;
+                since = Instant::now();
+                sleep = Duration::ZERO;
+            }
+            if !has_job && self.is_idle(slot, since.elapsed(), sleep, &polled) {
                 self.idle_at[slot] = Some(self.progress);
                 return Ok(State::Waiting);
             }
@@ -61,7 +72,9 @@ impl Actors<'_, '_> {
                 return Ok(State::Waiting);
             }
             let waited = Instant::now();
-            if let Some(poll) = self.find_step(slot, |it| it.stage == Stage::Held) {
+            if let Some(poll) =
+                self.find_step(slot, |it| it.stage == Stage::Held && it.is_poll && !has_job)
+            {
                 self.send(poll);
                 self.await_change(slot, Duration::ZERO).await?;
             } else if self.find_step(slot, |it| it.stage == Stage::Answered).is_none() {
