@@ -200,8 +200,9 @@ async fn attempt(
             .err()
             .unwrap_or_else(|| Inconclusive("no pair was checked".to_owned())));
     }
-    check.result.aborted = searched.err().map(|Inconclusive(reason)| reason);
-    if check.result.aborted.is_none() {
+    if let Err(Inconclusive(reason)) = searched {
+        check.abort(reason);
+    } else {
         let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
         // The verdict stands, even if the user does not wait for its diagnosis.
         if let Err(Inconclusive(reason)) =

@@ -3,8 +3,11 @@
 pub(crate) mod baseline;
 pub(crate) mod comparison;
 pub(crate) mod evidence;
+pub(crate) mod excuse;
+pub(crate) mod gap;
 pub(crate) mod observation;
 pub(crate) mod outcome;
 pub(crate) mod repeatability;
 pub(crate) mod rules;
+pub(crate) mod success;
 pub(crate) mod verdict;

@@ -3,6 +3,7 @@
 mod advice;
 mod ci_cases;
 mod content;
+mod coverage;
 pub(crate) mod document;
 mod finding_title;
 mod html;

@@ -36,7 +36,7 @@ const PROXY_VARIABLES: [&str; 4] = ["http_proxy", "HTTP_PROXY", "all_proxy", "AL
 /// How many bytes of a program's output are displayed.
 const OUTPUT_MAX: usize = 1_500;
 /// How many are kept, to be searched for a stack trace.
-const KEPT_MAX: usize = 256 << 10;
+pub(crate) const KEPT_MAX: usize = 256 << 10;
 const DESCENDANTS_MAX: usize = 1_000;
 
 /// A process group. Dropping it kills its processes.

@@ -9,7 +9,7 @@ use crate::engine::resp::{self, Closed};
 
 /// How many queued commands describe a transaction.
 const QUEUED_MAX: usize = 8;
-const KEYS_MAX: usize = 100;
+pub(crate) const KEYS_MAX: usize = 100;
 
 /// A key's database and name.
 pub(crate) type KeyId = (u8, Vec<u8>);

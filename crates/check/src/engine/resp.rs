@@ -12,6 +12,7 @@ use crate::engine::text::shorten;
 
 /// The most bytes that a connection buffers by default.
 const BUFFER_MAX: usize = 1 << 20;
+pub(crate) const ARGUMENT_MAX: usize = 200;
 /// The first byte of a TLS handshake.
 pub(crate) const TLS_HANDSHAKE: u8 = 0x16;
 /// The first bytes of all RESP2 and RESP3 types.
@@ -232,7 +233,7 @@ pub(crate) fn words(value: &Value) -> Vec<String> {
 pub(crate) fn arguments(command: &Value) -> Vec<Vec<u8>> {
     let Value::Array(items) = command else { return Vec::new() };
     let bytes = |item: &Value| match item {
-        Value::BulkString(bytes) => Some(bytes[..bytes.len().min(200)].to_vec()),
+        Value::BulkString(bytes) => Some(bytes[..bytes.len().min(ARGUMENT_MAX)].to_vec()),
         _ => None,
     };
     items.iter().skip(1).take(8).filter_map(bytes).collect()

@@ -11,14 +11,13 @@ use crate::app::{
     judge::{
         baseline::Baseline,
         comparison::{difference::DifferenceKind, record::Source},
-        observation::is_void_write,
         rules::Harm,
         verdict::Verdict,
     },
     run::{
         history::{Event, Run},
         ids::{Role, Slot},
-        step::{Step, StepIndex},
+        step::{Step, StepIndex, Tampering},
     },
     statement::sql_facts::{Aggregate, Kind},
     testbed::database::table,
@@ -60,6 +59,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
         harm.differences.iter().any(|it| matches!(it.kind, DifferenceKind::Extra { .. }));
     let explanation = match harm.verdict {
         Verdict::Retry | Verdict::Repeat => retry(&timeline, harm),
+        Verdict::LostEvent | Verdict::PartialLoss => swallowed_error(&timeline),
         _ if run.plan.pauses.is_empty() => None,
         Verdict::Deadlock => deadlock::explain(&timeline),
         Verdict::LeaseExpired => expired_lock(&timeline, stale_read()),
@@ -159,8 +159,8 @@ fn ignored_row_count(
             .serial
             .iter()
             .flat_map(|run| &run.steps)
-            .any(|it| is_same(it) && is_void_write(it));
-        is_void_write(step)
+            .any(|it| is_same(it) && it.is_void_write());
+        step.is_void_write()
             && !is_ignored(step)
             && usually_writes
             && !is_expected
@@ -283,7 +283,7 @@ fn partial_commit(timeline: &Timeline<'_>, harmed: &BTreeSet<String>) -> Option<
     let write = timeline.of(slot).find(is_harmful)?;
     let committed = timeline.visible_at(write)?;
     let is_refusal =
-        |it: &StepIndex| is_void_write(&timeline[*it]) || timeline[*it].reply.is_error();
+        |it: &StepIndex| timeline[*it].is_void_write() || timeline[*it].reply.is_error();
     let refusal =
         timeline.after(write).find(|it| timeline.time(*it) > committed && is_refusal(it))?;
     let is_unseen_request =
@@ -306,6 +306,16 @@ fn partial_commit(timeline: &Timeline<'_>, harmed: &BTreeSet<String>) -> Option<
             .at(&[write, refusal])
             .beside(timeline.twin(refusal)),
     )
+}
+
+fn swallowed_error(timeline: &Timeline<'_>) -> Option<Explanation> {
+    let write = timeline.all().find(|it| timeline[*it].tampering == Some(Tampering::Reject))?;
+    let explanation = Explanation::new(
+        Anomaly::SwallowedError,
+        "The write failed, but the operation reported success, so its sender will not retry.",
+        "If this write matters, report a failure after any database error except the duplicate key of an event that was already handled.",
+    );
+    Some(explanation.at(&[write]))
 }
 
 fn retry(timeline: &Timeline<'_>, harm: &Harm) -> Option<Explanation> {

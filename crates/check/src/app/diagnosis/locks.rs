@@ -6,7 +6,7 @@ use crate::app::{
         timeline::Timeline,
         vocabulary::{Anomaly, Explanation},
     },
-    judge::{baseline::Baseline, observation::is_refused_lock},
+    judge::baseline::Baseline,
     run::step::{Step, StepIndex},
     statement::{
         parsed::Statement,
@@ -47,7 +47,7 @@ pub(super) fn ignored_refusal(timeline: &Timeline<'_>) -> Option<Explanation> {
     timeline
         .all()
         .filter(|it| {
-            is_refused_lock(&timeline[*it])
+            timeline[*it].is_refused_lock()
                 && timeline[*it].statement.facts.if_locked != IfLocked::SkipRows
         })
         .find_map(|lock| {

@@ -32,11 +32,8 @@ impl Index<StepIndex> for Timeline<'_> {
 
 impl<'a> Timeline<'a> {
     pub(super) fn new(run: &'a Run) -> Self {
-        let answered = run.events.iter().filter_map(|event| match *event {
-            Event::Answered(index) => Some(index),
-            _ => None,
-        });
-        let order: Vec<StepIndex> = answered
+        let order: Vec<StepIndex> = run
+            .answered()
             .filter(|it| !run.steps[*it].is_poll || !run.steps[*it].reply.is_empty())
             .collect();
         let mut times = vec![Time::MAX; run.steps.len()];

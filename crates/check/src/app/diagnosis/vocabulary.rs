@@ -47,6 +47,8 @@ pub(crate) enum Anomaly {
     PartialCommit,
     #[strum(to_string = "Unrecognized repeat")]
     UnrecognizedRepeat,
+    #[strum(to_string = "Swallowed error")]
+    SwallowedError,
 }
 
 /// A fix that the proxies or the testbed can apply without changing the application.

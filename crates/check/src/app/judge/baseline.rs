@@ -5,12 +5,22 @@ use std::collections::BTreeSet;
 use crate::app::{
     judge::{
         evidence::{Entry, Evidence, Examination},
+        excuse::{self, Excuse},
+        observation,
+        outcome::Outcome,
         repeatability,
         rules::{Harm, Judge},
+        success,
         verdict::Verdict,
     },
     project::ignore::Ignored,
-    run::{cast::Cast, history::Run, ids::Role, plan::Plan},
+    run::{
+        cast::Cast,
+        history::Run,
+        ids::Role,
+        plan::{FaultKind, Plan},
+        step::Step,
+    },
 };
 
 pub(crate) struct Baseline<'a> {
@@ -34,7 +44,9 @@ pub(crate) struct Baseline<'a> {
 }
 
 pub(crate) enum Confirmation {
-    Cleared,
+    /// It shows nothing that an earlier finding does not.
+    Known,
+    Cleared(Option<Excuse>),
     Confirmed(Vec<Harm>),
     /// The replays did not show this harm again.
     Unrepeated(Harm),
@@ -43,7 +55,7 @@ pub(crate) enum Confirmation {
 impl<'a> Baseline<'a> {
     /// `serial` ends with a repeat of its first run.
     pub(crate) fn new(
-        cast: Cast<'a>,
+        mut cast: Cast<'a>,
         ignored: Ignored,
         mut serial: Vec<Run>,
         order_varies: bool,
@@ -51,7 +63,9 @@ impl<'a> Baseline<'a> {
         let evidence =
             cast.project.runs_file.as_ref().map(|_| Evidence::new(serial.clone(), order_varies));
         let mut judge = Judge::default();
-        for run in &serial {
+        cast.learn_successes(&serial, &ignored);
+        for run in &mut serial {
+            observation::observe(run, &cast, &ignored);
             judge.add(&run.plan, &run.outcome);
         }
         let repeat = serial.pop();
@@ -92,17 +106,42 @@ impl<'a> Baseline<'a> {
 
     /// What is wrong with a run, as far as the serial runs so far can tell.
     pub(crate) fn harms(&self, run: &Run) -> Vec<Harm> {
-        if !self.cast.is_retry || !run.plan.pauses.is_empty() {
-            return self.judge.judge(&run.outcome);
+        let is_invariant = |harm: &Harm| harm.verdict == Verdict::Invariant;
+        let mut harms = self.judge.judge(&run.outcome);
+        if run.fault.is_some_and(|fault| fault.kind == FaultKind::WriteError) {
+            let has_left_work = !self.work(run).is_disjoint(&self.work(self.alone(Role::A)));
+            return Vec::from_iter(self.judge.judge_failed_write(&run.outcome, has_left_work));
         }
-        let invariant = || {
-            self.judge.judge(&run.outcome).into_iter().find(|it| it.verdict == Verdict::Invariant)
-        };
-        self.judge
-            .judge_retry(&run.outcome, run.fault.is_some())
-            .or_else(invariant)
-            .into_iter()
+        if self.cast.is_retry && run.plan.pauses.is_empty() {
+            let retry = self.judge.judge_retry(&run.outcome, run.fault.is_some());
+            return Vec::from_iter(retry.or_else(|| harms.into_iter().find(is_invariant)));
+        }
+        // An invariant that is allowed must not hide a verdict that is not.
+        if harms.iter().any(is_invariant) && self.cast.project.allowed.contains(&Verdict::Invariant)
+        {
+            harms
+                .splice(..0, self.judge.judge(&Outcome { violation: None, ..run.outcome.clone() }));
+        }
+        harms
+    }
+
+    /// The tables that a run has changed, and the outside calls that it has made.
+    fn work<'r>(&self, run: &'r Run) -> BTreeSet<&'r str> {
+        let steps = run
+            .steps
+            .iter()
+            .filter(|step| !step.is_poll && success::is_lasting_work(run, step, &self.ignored));
+        steps
+            .map(|Step { statement, .. }| {
+                statement.target.as_deref().or(statement.call_name()).unwrap_or_default()
+            })
             .collect()
+    }
+
+    /// Whether an error is only a timeout, which the pause has caused without the other operation.
+    pub(crate) fn is_pause_timeout(&self, harm: &Harm, run: &Run, controls: &[Run]) -> bool {
+        harm.verdict == Verdict::Error
+            && excuse::recur_alone(&self.judge.new_errors(&run.outcome), controls)
     }
 
     /// The harms of a run that the `known` ones do not include.
@@ -124,12 +163,25 @@ impl<'a> Baseline<'a> {
     }
 
     pub(crate) fn confirm(&self, examination: &Examination, known: &[&Harm]) -> Confirmation {
-        let harms = self.new_harms(&examination.run, known);
-        let Some(worst) = harms.first() else { return Confirmation::Cleared };
-        if self.is_reproduced(worst, &examination.replays) {
+        let Examination { run, replays, controls, has_late_job, .. } = examination;
+        let mut harms = self.harms(run);
+        if harms.is_empty() {
+            // A run without a pause has no rival, so there is nothing to forgive.
+            let is_concurrent = !run.plan.pauses.is_empty();
+            return Confirmation::Cleared(
+                is_concurrent.then(|| Excuse::of(&self.judge, &run.outcome)).flatten(),
+            );
+        }
+        harms.retain(|harm| !harm.is_covered_by(known.iter().copied()));
+        let Some(worst) = harms.first() else { return Confirmation::Known };
+        if self.is_pause_timeout(worst, run, controls) {
+            Confirmation::Cleared(Some(Excuse::PauseTimeout))
+        } else if self.is_reproduced(worst, replays) {
             Confirmation::Confirmed(harms)
-        } else if examination.has_late_job || self.judge.is_in_uncompared_cells(worst) {
-            Confirmation::Cleared
+        } else if *has_late_job {
+            Confirmation::Cleared(Some(Excuse::LateJob))
+        } else if self.judge.is_in_uncompared_cells(worst) {
+            Confirmation::Cleared(Some(Excuse::RandomValue))
         } else {
             Confirmation::Unrepeated(worst.clone())
         }

@@ -16,6 +16,9 @@ pub(crate) struct Examination {
     /// How many schedules of its pair had run, including this one.
     pub number: usize,
     pub replays: Vec<Run>,
+    /// Each operation that failed, alone and with the same delays.
+    #[serde(default)]
+    pub controls: Vec<Run>,
     /// Whether the replays had to wait for a job that this run had not waited for.
     pub has_late_job: bool,
     /// How many schedules it stands for. Of those that end alike, only one is saved.
@@ -24,7 +27,14 @@ pub(crate) struct Examination {
 
 impl Examination {
     pub(crate) fn new(run: Run, number: usize) -> Self {
-        Self { run, number, replays: Vec::new(), has_late_job: false, count: 1 }
+        Self {
+            run,
+            number,
+            replays: Vec::new(),
+            controls: Vec::new(),
+            has_late_job: false,
+            count: 1,
+        }
     }
 }
 
@@ -53,11 +63,12 @@ impl Evidence {
         Self { serial, order_varies, entries: Vec::new(), endings: BTreeMap::new() }
     }
 
-    /// Adds a schedule, or only counts it if an earlier one has ended alike.
-    pub(crate) fn add_schedule(&mut self, examination: &Examination) {
+    /// Adds a schedule, or only counts it if an earlier one has ended alike, and has had the same
+    /// `judgement`.
+    pub(crate) fn add_schedule(&mut self, examination: &Examination, judgement: &str) {
         let next = self.entries.len();
         let index = match examination.replays[..] {
-            [] => *self.endings.entry(ending(&examination.run)).or_insert(next),
+            [] => *self.endings.entry(ending(&examination.run) + judgement).or_insert(next),
             _ => next,
         };
         match self.entries.get_mut(index) {
@@ -71,7 +82,8 @@ impl Evidence {
         for entry in &mut self.entries {
             match entry {
                 Entry::Reference(run) => runs.push(run),
-                Entry::Schedule(Examination { run, replays, .. }) => {
+                Entry::Schedule(Examination { run, replays, controls, .. }) => {
+                    runs.extend(controls);
                     runs.push(run);
                     runs.extend(replays);
                 }

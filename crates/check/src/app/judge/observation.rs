@@ -9,28 +9,27 @@ use crate::{
         diagnosis::stack_trace,
         judge::{
             comparison::record::{self, Record, Source},
+            excuse,
             outcome::{Outcome, UnhandledError},
         },
         project::ignore::Ignored,
         run::{
-            history::{Ending, Event, Exit, FinalState, Run},
+            cast::Cast,
+            history::{Ending, Exit, FinalState, Run},
             ids::{Role, Slot},
             step::Step,
         },
-        statement::{
-            parsed::is_redis_read,
-            reply::Conflict,
-            sql_facts::{IfLocked, Kind},
-        },
+        statement::{parsed::is_redis_read, reply::Conflict},
     },
     engine::redis_command::KeyId,
 };
 
 /// The signals by which a program crashes: ILL, TRAP, ABRT, BUS, FPE and SEGV. A shell adds 128.
 const CRASH_SIGNALS: [i32; 6] = [4, 5, 6, 7, 8, 11];
-const PLAIN_SETS: [&str; 6] = ["SET", "SETEX", "PSETEX", "MSET", "HSET", "HMSET"];
+pub(super) const PLAIN_SETS: [&str; 6] = ["SET", "SETEX", "PSETEX", "MSET", "HSET", "HMSET"];
 
-pub(crate) fn observe(run: &Run, ignored: &Ignored) -> Outcome {
+/// Derives the outcome of a run from what it recorded.
+pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
     let FinalState { clock, changes, calls, violation, keys, expired_keys, .. } = &run.state;
     let mut outcome = Outcome {
         clock: *clock,
@@ -38,31 +37,33 @@ pub(crate) fn observe(run: &Run, ignored: &Ignored) -> Outcome {
         keys: keys.iter().map(|(key, value)| (key.clone(), record::normalized(value))).collect(),
         violation: violation.clone(),
         has_expired_lease: has_shared_lease(run, expired_keys),
-        has_deadlock: run.conflicts().contains(&Conflict::Deadlock),
+
         ..Outcome::default()
     };
     for (&role, ending) in &run.endings {
-        let steps: Vec<&Step> = run.steps_of(role).collect();
-        if ending.has_succeeded {
+        if cast.success(role).is_met(run, role) {
             outcome.succeeded.insert(role);
             outcome.records.push(reply(run, role, ending));
         }
-        if has_skipped(&steps) {
+        if excuse::has_skipped_turn(run, role) {
             outcome.skipped.insert(role);
         }
-        if steps
-            .iter()
-            .any(|it| is_refused_lock(it) || it.reply.conflict().is_some() || is_void_write(it))
-        {
+        let is_conflict = |step: &Step| {
+            step.is_refused_lock() || step.is_void_write() || step.reply.conflict().is_some()
+        };
+        if run.steps_of(role).any(is_conflict) {
             outcome.contended.insert(role);
         }
-        if let Some(error) =
-            unhandled_error(run, role, ending).filter(|_| !has_timed_out(run, role, ending))
-        {
-            outcome.errors.insert(role, error);
+        if let Some(error) = unhandled_error(run, role, ending) {
+            if excuse::has_given_up_waiting(run, role) {
+                outcome.timed_out.insert(role);
+            } else {
+                outcome.errors.insert(role, error);
+            }
         }
     }
-    outcome
+    run.outcome = outcome;
+    run.outcome.has_deadlock = run.conflicts().contains(&Conflict::Deadlock);
 }
 
 /// The response to an operation's last request, or else its standard output.
@@ -96,60 +97,6 @@ fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledEr
     };
     let exception = stack_trace::uncaught_exception(&ending.stdout, &ending.stderr);
     exception.map(UnhandledError::Exception).or(signal.map(UnhandledError::Signal))
-}
-
-/// Whether an operation gave up a wait that a pause had prolonged.
-fn has_timed_out(run: &Run, role: Role, ending: &Ending) -> bool {
-    let is_timeout = |it: &Step| {
-        it.reply.conflict() == Some(Conflict::LockTimeout)
-            && it.statement.facts.if_locked != IfLocked::Fail
-    };
-    let was_delayed = run.events.iter().any(|event| match *event {
-        Event::Waited(index) | Event::Paused(index) => run.steps[index].role() == role,
-        Event::Polled(slot) | Event::Stalled(slot) => slot.role() == role,
-        _ => false,
-    });
-    let last_response =
-        run.exchanges_of(role).next_back().map(|it| String::from_utf8_lossy(&it.body));
-    // Only where the error is named: the code in a stack trace may have a parameter of that name.
-    let says_so = |text: &str| {
-        let mut lines =
-            text.lines().filter(|it| !it.starts_with([' ', '\t', '#'])).map(str::to_lowercase);
-        lines.any(|it| ["timeout", "timed out", "timedout"].iter().any(|word| it.contains(word)))
-    };
-    let short_response = last_response.filter(|it| it.len() < 1_000).unwrap_or_default();
-    let has_conflict = run.steps_of(role).any(|it| it.reply.conflict().is_some());
-    run.steps_of(role).any(is_timeout)
-        || was_delayed
-            && !has_conflict
-            && [&*ending.stderr, run.log(role), &short_response].into_iter().any(says_so)
-}
-
-/// Whether a try-lock said that another actor has the lock.
-pub(crate) fn is_refused_lock(step: &Step) -> bool {
-    match step.statement.facts.if_locked {
-        IfLocked::Refuse | IfLocked::SkipRows => step.reply.is_empty(),
-        IfLocked::Fail => step.reply.conflict() == Some(Conflict::LockTimeout),
-        IfLocked::Wait => step.statement.is_redis_claim() && step.reply.is_empty(),
-    }
-}
-
-/// Whether a guarded `UPDATE`, or an `INSERT` that ignores conflicts, wrote no row.
-pub(crate) fn is_void_write(step: &Step) -> bool {
-    step.statement.kind == Kind::Write && step.statement.target.is_some() && step.reply.is_empty()
-}
-
-fn has_skipped(steps: &[&Step]) -> bool {
-    // A lock that is a script or a row is recognized by its place: it is all that was tried.
-    let is_claim = |step: &&Step| {
-        let names_lock = |text: &str| ["lock", "lease", "mutex"].iter().any(|it| text.contains(it));
-        let target = step.statement.target.as_deref();
-        step.statement.is_script() && step.reply.is_empty()
-            || target.is_some_and(names_lock)
-                && (is_void_write(step) || step.reply.conflict() == Some(Conflict::Constraint))
-    };
-    steps.iter().any(|it| is_refused_lock(it) || is_claim(it))
-        && !steps.iter().any(|it| it.has_effect())
 }
 
 /// The Redis keys that operations overwrite, or read and then change. Locks are not among them.

@@ -48,6 +48,8 @@ pub(crate) struct Outcome {
     /// The operations that a server told of a conflict.
     pub contended: BTreeSet<Role>,
     pub errors: BTreeMap<Role, UnhandledError>,
+    /// The operations whose error does not count, because they gave up waiting for a paused one.
+    pub timed_out: BTreeSet<Role>,
     /// The changed rows, the outside calls, and the reply of each operation that succeeded.
     pub records: Vec<Record>,
     /// The Redis keys that operations set, and that still exist.

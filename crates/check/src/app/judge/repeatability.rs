@@ -78,7 +78,11 @@ pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool 
                     .zip(&other)
                     .all(|((own, again), other)| own == other || own != again)
         };
+        // Two values that were cut may differ in their rest.
+        let is_cut = own.statement.kind < Kind::Redis
+            && own.statement.clauses.filter_values.iter().any(|value| value.ends_with('…'));
         own.statement.label() == swapped.statement.label()
+            && !is_cut
             && (own_words.len() != again.len() || differs_only_by_chance())
     };
     [(Role::A, Role::B), (Role::B, Role::A)].into_iter().all(|(role, other)| {

@@ -3,7 +3,7 @@
 #[cfg(test)]
 mod tests;
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     app::{
@@ -164,18 +164,28 @@ impl Judge {
         self.peers(outcome).map(|it| it.plan.clone()).collect()
     }
 
+    /// The references whose rows and calls an outcome has too.
+    pub(crate) fn matching<'a>(&'a self, outcome: &'a Outcome) -> Vec<&'a Reference> {
+        self.peers(outcome).filter(|it| it.pattern.matches(outcome.sample(), false)).collect()
+    }
+
+    /// The errors of an outcome that no serial run has.
+    pub(crate) fn new_errors(&self, outcome: &Outcome) -> BTreeMap<Role, UnhandledError> {
+        let mut errors = outcome.errors.clone();
+        errors.retain(|_, error| !self.errors.contains(error));
+        errors
+    }
+
     /// The worst comes first.
     pub(crate) fn judge(&self, outcome: &Outcome) -> Vec<Harm> {
-        let peers = self.peers(outcome);
-        let matching: Vec<&Reference> =
-            peers.filter(|it| it.pattern.matches(outcome.sample(), false)).collect();
+        let matching = self.matching(outcome);
         let did_nothing =
             outcome.succeeded.is_subset(&outcome.skipped) && outcome.effects().next().is_none();
         let is_serial = did_nothing || !matching.is_empty();
         let Some(any) = matching.first().copied().or(self.references.first()) else {
             return Vec::new();
         };
-        let has_new_error = outcome.errors.values().any(|it| !self.errors.contains(it));
+        let has_new_error = !self.new_errors(outcome).is_empty();
         let verdict = if !is_serial && outcome.has_expired_lease {
             Verdict::LeaseExpired
         } else if !is_serial && outcome.succeeded.len() == 2 {
@@ -260,6 +270,25 @@ impl Judge {
             Harm::new(Verdict::Retry, differences, reference)
         });
         harms.min_by_key(|it| it.differences.len())
+    }
+
+    /// Judges A alone, after one of its writes has failed. If it reports success, no retry will come.
+    /// `has_left_work` is whether any work of a clean run was done all the same.
+    pub(crate) fn judge_failed_write(
+        &self,
+        outcome: &Outcome,
+        has_left_work: bool,
+    ) -> Option<Harm> {
+        let verdict = if has_left_work { Verdict::PartialLoss } else { Verdict::LostEvent };
+        let alone =
+            self.peers(outcome).filter(|it| !it.is_complete() && it.succeeded().contains(&Role::A));
+        let harms = alone.map(|reference| {
+            let mut differences = reference.pattern.differences(outcome.sample(), false);
+            // A record of the error is no loss.
+            differences.retain(|it| !matches!(it.kind, DifferenceKind::Extra { .. }));
+            Harm::new(verdict, differences, reference)
+        });
+        harms.min_by_key(|harm| harm.differences.len()).filter(|harm| !harm.differences.is_empty())
     }
 
     /// The seeded values that the two serial orders leave different, although all operations succeed.

@@ -26,11 +26,13 @@ pub(crate) enum Verdict {
     Leftover,
     Deadlock,
     Retry,
+    LostEvent,
     Error,
     Procedure,
     Reply,
     Cache,
     Repeat,
+    PartialLoss,
     Order,
 }
 
@@ -47,7 +49,7 @@ impl Verdict {
     pub(crate) fn severity(self, is_strict: bool, allowed: &[Self]) -> Severity {
         let usual = match self {
             Self::Order => Severity::Note,
-            Self::Reply | Self::Cache | Self::Repeat => Severity::Warning,
+            Self::Reply | Self::Cache | Self::Repeat | Self::PartialLoss => Severity::Warning,
             _ => Severity::Failure,
         };
         match (allowed.contains(&self), is_strict) {

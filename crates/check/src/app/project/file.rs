@@ -23,7 +23,7 @@ use crate::{
         judge::verdict::Verdict,
         project::{
             args::JOBS_MAX,
-            operation::{Action, Operation, RequestTemplate},
+            operation::{Action, Operation, RequestTemplate, SuccessRule},
         },
         proxy::stub::StubReply,
         statement::dialect::Dialect,
@@ -64,6 +64,7 @@ struct OperationTable {
     form: BTreeMap<String, Value>,
     prepare: Option<String>,
     idempotent: bool,
+    success: Option<Spanned<SuccessRule>>,
 }
 
 /// A value that is written as a string.
@@ -144,7 +145,7 @@ fn operation(name: Spanned<String>, table: OperationTable) -> Result<Operation, 
     if name.get_ref().is_empty() || !name.get_ref().chars().all(is_plain) {
         return mistake("the name of an operation can have only letters, digits, - and _");
     }
-    let OperationTable { run, request, headers, json, form, prepare, idempotent } = table;
+    let OperationTable { run, request, headers, json, form, prepare, idempotent, success } = table;
     let action = match (run, request) {
         (Some(_), None) if !headers.is_empty() || json.is_some() || !form.is_empty() => {
             return mistake("`headers`, `json` and `form` need `request`, and not `run`");
@@ -172,7 +173,27 @@ fn operation(name: Spanned<String>, table: OperationTable) -> Result<Operation, 
         }
     };
     let prepare = prepare.map(Into::into);
-    Ok(Operation { name: Some(name.into_inner()), action, prepare, is_idempotent: idempotent })
+    Ok(Operation {
+        name: Some(name.into_inner()),
+        action,
+        prepare,
+        is_idempotent: idempotent,
+        success: success.map(success_rule).transpose()?,
+    })
+}
+
+fn success_rule(rule: Spanned<SuccessRule>) -> Result<SuccessRule, Mistake> {
+    let SuccessRule { status, location, .. } = rule.get_ref();
+    let cause = if *rule.get_ref() == SuccessRule::default() {
+        "`success` needs at least one of the keys `status`, `location` and `body`"
+    } else if status.is_some_and(|status| !(200..500).contains(&status)) {
+        "the `status` of a success is a number from 200 to 499"
+    } else if location.as_ref().is_some_and(|path| !path.starts_with('/')) {
+        "the `location` of a success is a path without a host, such as \"/orders/*\""
+    } else {
+        return Ok(rule.into_inner());
+    };
+    Err(Mistake(rule.span(), cause.to_owned()))
 }
 
 fn request_line(line: &Spanned<String>) -> Result<(Method, String), Mistake> {
@@ -243,6 +264,16 @@ mod tests {
             (
                 "[operations.a]\nrequest = 'GET /'\nheaders = { a = \"b\\nc\" }",
                 "line 3: a header's",
+            ),
+            ("[operations.a]\nrun = 'a'\nsuccess = {}", "line 3: `success` needs at least one"),
+            (
+                "[operations.a]\nrun = 'a'\nsuccess = 302",
+                "line 3: invalid type: integer `302`, expected a table",
+            ),
+            ("[operations.a]\nrun = 'a'\nsuccess.status = 500", "from 200 to 499"),
+            (
+                "[operations.a]\nrun = 'a'\nsuccess = { location = 'done' }",
+                "line 3: the `location`",
             ),
             ("[operations.'a,b']\nrun = 'a'", "line 1: the name of an operation"),
         ] {

@@ -23,6 +23,10 @@ impl Ignored {
         Self { names: names.iter().map(|it| it.trim().to_owned()).collect(), heartbeats }
     }
 
+    pub(crate) fn heartbeats(&self) -> &BTreeSet<String> {
+        &self.heartbeats
+    }
+
     /// Whether a table, or a kind of outside call, is ignored as a whole.
     pub(crate) fn has(&self, name: &str) -> bool {
         self.names.iter().any(|it| it.eq_ignore_ascii_case(name))

@@ -26,6 +26,7 @@ request = "POST /checkout"   # or run = "./checkout.sh", which exits with 0 only
 json = { customer = "$BUYER" }
 # prepare = "./log-in.sh"    # runs first; the request gets its cookies, and its last line as $TOKEN
 # headers = { Authorization = "Bearer $TOKEN" }
+# success = { location = "/orders/*" }   # only if a refusal looks like a success
 # idempotent = true          # twice must equal once, also after a crash
 "#;
 

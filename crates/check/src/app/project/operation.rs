@@ -3,6 +3,7 @@
 use std::ffi::OsString;
 
 use hyper::Method;
+use serde::Deserialize;
 use serde_json::Value;
 
 use crate::engine::flags::shell_words;
@@ -14,6 +15,21 @@ pub(crate) struct Operation {
     pub action: Action,
     pub prepare: Option<OsString>,
     pub is_idempotent: bool,
+    pub success: Option<SuccessRule>,
+}
+
+/// What the response of a success has.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
+#[serde(
+    deny_unknown_fields,
+    expecting = "a table, such as { status = 302, location = \"/orders/*\" }"
+)]
+pub(crate) struct SuccessRule {
+    pub status: Option<u16>,
+    /// The path to which it redirects, in which `*` stands for one segment.
+    pub location: Option<String>,
+    /// A text that its body contains.
+    pub body: Option<String>,
 }
 
 #[derive(Debug, Clone)]

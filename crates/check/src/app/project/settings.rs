@@ -56,7 +56,13 @@ impl Project {
             file::read()?
         } else {
             let action = Action::Program(args.command.clone());
-            let operation = Operation { name: None, action, prepare: None, is_idempotent: false };
+            let operation = Operation {
+                name: None,
+                action,
+                prepare: None,
+                is_idempotent: false,
+                success: None,
+            };
             (ProjectFile::default(), vec![operation])
         };
         let replayed = args.replay.as_ref().and_then(|it| it.operations.as_ref());

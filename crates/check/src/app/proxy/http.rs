@@ -17,13 +17,13 @@ use tokio::net::TcpStream;
 use crate::{
     app::{
         proxy::{gate::Gate, session::Session},
-        run::{exchange::Exchange, ids::Slot},
+        run::{
+            exchange::{BODY_MAX, Exchange},
+            ids::Slot,
+        },
     },
     engine::{resp::Closed, text::shorten},
 };
-
-/// How much of a response is kept. An error page with a stack trace is long.
-const BODY_MAX: usize = 512 << 10;
 
 pub(super) async fn relay(
     client: TcpStream,
@@ -79,6 +79,7 @@ where
         slot,
         request: line,
         status: None,
+        location: None,
         is_dropped: false,
         body: Vec::new(),
     });
@@ -95,7 +96,12 @@ where
     let response = response
         .await
         .inspect_err(|_| gate.update_exchange(ticket, |exchange| exchange.is_dropped = true))?;
-    gate.update_exchange(ticket, |exchange| exchange.status = Some(response.status().as_u16()));
+    gate.update_exchange(ticket, |exchange| {
+        let location = response.headers().get(header::LOCATION);
+        exchange.location =
+            location.map(|value| String::from_utf8_lossy(value.as_bytes()).into_owned());
+        exchange.status = Some(response.status().as_u16());
+    });
     gate.keep_cookies(slot, new_cookies(response.headers()));
     let keep = move |frame: Frame<Bytes>| {
         let data = frame.data_ref().map_or(&[][..], |it| it);

@@ -18,7 +18,7 @@ use crate::{
         judge::comparison::encoding,
         proxy::{gate::REJECTION, peer::MESSAGE_MAX, session::Session},
         run::{
-            exchange::{Call, Channel},
+            exchange::{Call, Channel, REPLAYED},
             step::Tampering,
         },
         statement::{parsed::Statement, reply::Reply},
@@ -180,7 +180,7 @@ pub(super) fn record(session: &Session, call: Call) -> ((u16, String), Reply) {
             (call.response, Reply::Value(status))
         }
         Some(first) if (&first.name, &first.content) == (&call.name, &call.content) => {
-            (first.response, Reply::Value("replayed".to_owned()))
+            (first.response, Reply::Value(REPLAYED.to_owned()))
         }
         Some(_) => {
             let message = "This idempotency key was first used with other parameters";

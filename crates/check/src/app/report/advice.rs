@@ -23,7 +23,8 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
     let transcript = Transcript::new(finding);
     let explanation = diagnosis.explanation.as_ref();
     // No --ignore hides that other operations succeed than in any serial run.
-    let can_ignore = harm.serial_successes == run.outcome.succeeded
+    let can_ignore = harm.verdict != Verdict::LostEvent
+        && harm.serial_successes == run.outcome.succeeded
         && harm.differences.iter().all(|it| !matches!(it.source, Source::Reply | Source::Redis));
     let subjects = harm.subjects();
     // A whole table includes its columns.
@@ -130,7 +131,7 @@ fn guide(verdict: Verdict, anomaly: Option<Anomaly>, is_exclusive: bool) -> Opti
         (Verdict::Deadlock, _) | (_, Some(Anomaly::MissingRetry)) => {
             "docs/symptoms.md#deadlock-detected"
         }
-        (Verdict::Retry, _) => "docs/symptoms.md#a-webhook-arrives-twice",
+        (Verdict::Retry | Verdict::LostEvent, _) => "docs/symptoms.md#a-webhook-arrives-twice",
         (_, Some(Anomaly::JobBeforeCommit)) => "docs/symptoms.md#a-job-cannot-find-its-row",
         (Verdict::Error, Some(Anomaly::MissingRow)) => {
             "docs/symptoms.md#a-500-from-a-unique-constraint"

@@ -23,7 +23,12 @@ pub(super) fn of(content: &Content) -> Vec<Case> {
 
 fn finding(finding: &FindingContent) -> Case {
     let operations = match &finding.operations {
-        Some([name, _]) if matches!(finding.id, Verdict::Retry | Verdict::Repeat) => {
+        Some([name, _])
+            if matches!(
+                finding.id,
+                Verdict::Retry | Verdict::Repeat | Verdict::LostEvent | Verdict::PartialLoss
+            ) =>
+        {
             format!("{name}: ")
         }
         Some(names) => format!("{}: ", names.join(" + ")),
@@ -39,10 +44,15 @@ fn finding(finding: &FindingContent) -> Case {
 
 fn pair(pair: &PairContent) -> Case {
     let status = match pair.result {
+        Conclusion::Pass if !pair.caveats.gaps.is_empty() => Status::Warning,
         Conclusion::Pass => Status::Passed,
         Conclusion::Fail => Status::Failed,
         Conclusion::Inconclusive => Status::Inconclusive,
         Conclusion::Skipped => Status::Skipped,
     };
-    Case::new(pair.name(), status, pair.reason.clone().unwrap_or_else(|| pair.summary()))
+    let mut case =
+        Case::new(pair.name(), status, pair.reason.clone().unwrap_or_else(|| pair.summary()));
+    case.details
+        .extend(pair.caveats.lines().map(|(heading, text)| format!("\n{heading}: {text}.")));
+    case
 }

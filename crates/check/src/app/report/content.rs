@@ -6,9 +6,13 @@ use crate::app::{
     diagnosis::{source_lines::SourceLine, vocabulary::Anomaly},
     judge::{
         comparison::difference::Difference,
+        excuse::Excuse,
+        gap::Gap,
         verdict::{Severity, Verdict},
     },
 };
+
+use locklab_report::counted;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]
 #[serde(rename_all = "lowercase")]
@@ -31,8 +35,38 @@ pub(super) struct Content {
     /// Failures, then warnings, then notes.
     pub findings: Vec<FindingContent>,
     pub pairs: Vec<PairContent>,
+    /// Of the pairs that have not failed.
+    #[serde(flatten)]
+    pub caveats: Caveats,
     #[serde(skip)]
     pub facts: Vec<Fact>,
+}
+
+/// What was not seen, and what was forgiven.
+#[derive(Debug, Default, Serialize)]
+pub(super) struct Caveats {
+    pub gaps: Vec<Tally<Gap>>,
+    pub excuses: Vec<Tally<Excuse>>,
+}
+
+impl Caveats {
+    /// Each with its heading.
+    pub(super) fn lines(&self) -> impl Iterator<Item = (&'static str, &String)> {
+        let gaps = self.gaps.iter().map(|gap| ("Gap", &gap.text));
+        gaps.chain(self.excuses.iter().map(|excuse| ("Excused", &excuse.text)))
+    }
+
+    pub(super) fn excused_schedules(&self) -> usize {
+        self.excuses.iter().map(|excuse| excuse.count).sum()
+    }
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct Tally<Id> {
+    pub id: Id,
+    /// Of schedules, or else of the values or statements that are concerned.
+    pub count: usize,
+    pub text: String,
 }
 
 #[derive(Debug, Serialize)]
@@ -152,6 +186,8 @@ pub(super) struct PairContent {
     pub single_pauses: Counts,
     pub two_pauses: Counts,
     pub faults: Counts,
+    #[serde(flatten)]
+    pub caveats: Caveats,
 }
 
 impl PairContent {
@@ -164,15 +200,27 @@ impl PairContent {
         }
     }
 
-    /// For example, "pass", "race" or "pass, with reply".
+    /// For example, "race (2 of 2)" or "pass (3 of 8), with reply, 1 gap". The numbers count the
+    /// schedules with one pause or a fault.
     pub(super) fn summary(&self) -> String {
-        let verdicts = self.verdicts.iter().map(Verdict::to_string).collect::<Vec<_>>().join(", ");
-        match (self.result, &self.reason) {
-            (Conclusion::Fail, _) => verdicts,
-            (Conclusion::Skipped, Some(reason)) => format!("skipped: {reason}"),
-            (result, _) if verdicts.is_empty() => result.to_string(),
-            (result, _) => format!("{result}, with {verdicts}"),
+        if let (Conclusion::Skipped, Some(reason)) = (self.result, &self.reason) {
+            return format!("skipped: {reason}");
         }
+        let counts = [self.single_pauses, self.faults];
+        let run: usize = counts.iter().map(|counts| counts.run).sum();
+        let known: usize =
+            counts.iter().map(|counts| counts.run + counts.missed + counts.left_out).sum();
+        let coverage = if known == 0 { String::new() } else { format!(" ({run} of {known})") };
+        let mut details: Vec<String> = self.verdicts.iter().map(Verdict::to_string).collect();
+        if self.result == Conclusion::Fail {
+            return details.join(", ") + &coverage;
+        }
+        let gaps = self.caveats.gaps.len() as u64;
+        let excused = self.caveats.excused_schedules();
+        details.extend((gaps > 0).then(|| counted(gaps, "gap", "gaps")));
+        details.extend((excused > 0).then(|| format!("{excused} excused")));
+        let with = if details.is_empty() { "" } else { ", with " };
+        format!("{}{coverage}{with}{}", self.result, details.join(", "))
     }
 
     pub(super) fn schedules(&self) -> usize {

@@ -6,7 +6,7 @@ use crate::app::{
     project::settings::Project,
     report::{
         ci_cases,
-        content::{Conclusion, Content},
+        content::{Caveats, Conclusion, Content},
         html, json_parts, scope, summary,
         terminal::{self, Verbosity},
     },
@@ -82,6 +82,7 @@ pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
         reason: Some(reason.to_owned()),
         findings: Vec::new(),
         pairs: Vec::new(),
+        caveats: Caveats::default(),
         facts: project.map(scope::commands).unwrap_or_default(),
     };
     let parts = json_parts::unchecked(project, reason, &content.facts);

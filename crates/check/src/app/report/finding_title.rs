@@ -33,6 +33,7 @@ pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
     let tables: BTreeSet<&String> = steps.flat_map(|it| &it.tables).collect();
     let contrast = match finding.harm.verdict {
         Verdict::Retry | Verdict::Repeat => "after one run",
+        Verdict::LostEvent | Verdict::PartialLoss => "without the error",
         Verdict::Order => "with A first",
         _ => "one after the other",
     };
@@ -187,6 +188,13 @@ pub(super) fn title(
             };
             ("Retry", format!("{occasion}, {}", first.unwrap_or_default()))
         }
+        Verdict::LostEvent | Verdict::PartialLoss => (
+            "Lost event",
+            format!(
+                "after a database error, it reported success, but {}",
+                first.unwrap_or_default()
+            ),
+        ),
         Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
         Verdict::Reply => ("Reply", first.unwrap_or_default()),
         Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),
@@ -215,12 +223,14 @@ pub(super) fn evidence(run: &Run, cast: &Cast<'_>, login: &Login) -> Vec<Excerpt
             lines: violation.rows.iter().map(row).collect(),
         });
     }
-    for (role, ending) in run
-        .endings
-        .iter()
-        .filter(|(role, it)| !it.has_succeeded || run.outcome.errors.contains_key(role))
-    {
-        let exchange = run.exchanges_of(*role).rfind(|it| it.status.is_none_or(|it| it >= 400));
+    for (role, ending) in run.endings.iter().filter(|(role, _)| {
+        !run.outcome.succeeded.contains(role) || run.outcome.errors.contains_key(role)
+    }) {
+        let exchange = run.exchanges_of(*role).rfind(|it| {
+            it.status.is_none_or(|status| {
+                status >= 400 || ending.has_succeeded && !run.outcome.succeeded.contains(role)
+            })
+        });
         let log = if run.outcome.errors.contains_key(role) { run.log(*role) } else { "" };
         let texts = if exchange.is_some() { [log, ""] } else { [&*ending.stdout, &ending.stderr] };
         let mut lines: Vec<String> = texts

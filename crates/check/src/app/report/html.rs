@@ -33,6 +33,12 @@ pub(super) fn render(content: &Content) -> Markup {
         @if let Some(reason) = content.reason.as_ref().filter(|_| content.result == Conclusion::Fail) {
             section.part.panel { h2 { "Not everything was checked" } pre.output { (reason) } }
         }
+        @if content.caveats.lines().next().is_some() {
+            section.part.panel {
+                h2 { "Gaps and excuses" }
+                dl.facts { @for (heading, text) in content.caveats.lines() { dt { (heading) } dd { (text) } } }
+            }
+        }
         @if content.pairs.iter().any(|it| it.operations.is_some()) { (pairs(content)) }
         details.fold open[content.result == Conclusion::Pass] {
             summary { "Scope" }

@@ -61,6 +61,7 @@ fn add_passes(part: &mut Part, project: &Project, content: &Content) {
         (Verdict::Leftover, true),
         (Verdict::Deadlock, true),
         (Verdict::Retry, content.pairs.iter().any(|it| it.faults.run > 0)),
+        (Verdict::LostEvent, content.pairs.iter().any(|it| it.faults.run > 0)),
         (Verdict::Error, true),
     ];
     let is_found = |verdict: Verdict| content.findings.iter().any(|it| it.id == verdict);
@@ -87,6 +88,8 @@ fn claim(verdict: Verdict) -> String {
         Verdict::Reply => "the replies are those of a serial run",
         Verdict::Cache => "the Redis values are those of a serial run",
         Verdict::Repeat => "a retry neither repeats nor loses an email or a call",
+        Verdict::LostEvent => "an operation whose write fails does not report success",
+        Verdict::PartialLoss => "an operation that reports success has done all of its writes",
         Verdict::Order => "both serial orders leave the same values",
     };
     format!("{verdict}: {property}")

@@ -4,7 +4,6 @@ use std::collections::BTreeSet;
 
 use crate::{
     app::{
-        judge::comparison::pattern::Uncompared,
         project::settings::Project,
         report::{
             content::{Fact, REFUSED},
@@ -15,8 +14,7 @@ use crate::{
             explorer::Shard,
             findings::{CheckResult, PairResult},
         },
-        statement::{reply::Reply, sql_facts::Kind},
-        testbed::database::table,
+        statement::sql_facts::Kind,
     },
     engine::text::list,
 };
@@ -44,39 +42,6 @@ pub(super) fn commands(project: &Project) -> Vec<Fact> {
         .into_iter()
         .filter_map(|(name, it)| Some(fact(name, it?.to_string_lossy().into_owned())));
     operations.chain(scripts).collect()
-}
-
-/// The seeded cells that an operation reads and then overwrites with a value that cannot be compared.
-pub(super) fn blind_spots(check: &CheckResult<'_>) -> BTreeSet<String> {
-    let cells = check.pairs.iter().flat_map(|pair| {
-        let is_read = |cell: &Uncompared| {
-            let steps = pair.baseline.serial[..2].iter().flat_map(|it| &it.steps);
-            let mut reads =
-                steps.filter(|it| it.statement.tables.contains(&table::word(&cell.table)));
-            reads.any(|step| match &step.reply {
-                Reply::Rows { columns, count: 1.., .. } if !columns.is_empty() => columns
-                    .iter()
-                    .any(|it| it.to_lowercase().ends_with(&cell.column.to_lowercase())),
-                Reply::Rows { count: 1.., .. } => {
-                    step.statement.facts.may_read(&cell.column.to_lowercase())
-                }
-                _ => false,
-            })
-        };
-        uncompared(pair).filter(move |it| it.row.is_some() && is_read(it))
-    });
-    cells.map(|it| cell_name(&it)).collect()
-}
-
-fn uncompared<'a>(pair: &'a PairResult<'_>) -> impl Iterator<Item = Uncompared> + use<'a> {
-    pair.baseline.judge.references.iter().flat_map(|it| it.pattern.uncompared())
-}
-
-fn cell_name(Uncompared { table, column, row }: &Uncompared) -> String {
-    match row {
-        Some(row) => format!("{table}.{column} ({row})"),
-        None => format!("{table}.{column} (new values)"),
-    }
 }
 
 pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
@@ -132,14 +97,7 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
                 .to_owned()
         }),
     );
-    let missed = sum(|it| it.progress.coverage.missed.iter().sum());
-    add(
-        "Pause not reached",
-        true,
-        (missed > 0).then(|| {
-            format!("in {missed} more schedules, because the operation sent other statements")
-        }),
-    );
+
     let stalled = sum(|it| it.stalled);
     add("Other waits", true, (stalled > 0).then(|| format!("in {stalled} of the schedules, an actor waited outside the database, so another one went on")));
     let conflicts: BTreeSet<String> =
@@ -172,9 +130,7 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
             "reused from an earlier check, because `setup-inputs` have not changed".to_owned()
         }),
     );
-    let has_responses =
-        check.pairs.iter().any(|it| !it.baseline.starting_with(Role::A).exchanges.is_empty());
-    add("Responses", true, (project.serve.is_some() && !has_responses).then(|| "not seen, so a 500 counts as a refusal. Requests must go to $APP_URL, and work through a relay".to_owned()));
+
     let background = testbed.background_statements as u64;
     add(
         "Never paused",
@@ -207,8 +163,9 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
             format!("{it}. These are compared by renaming, or as offsets from the start")
         }),
     );
+    let references = check.pairs.iter().flat_map(|pair| &pair.baseline.judge.references);
     let cells: BTreeSet<String> =
-        check.pairs.iter().flat_map(uncompared).map(|it| cell_name(&it)).collect();
+        references.flat_map(|it| it.pattern.uncompared()).map(|cell| cell.to_string()).collect();
     add("Any value matches", true, Some(list(Vec::from_iter(cells))));
     add(
         "Ignored",
@@ -237,6 +194,8 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
             .any(|it| it.statement.kind == Kind::Redis)
             .then_some("a pause that outlasts a Redis TTL (see `locklab check`)"),
     );
+    unchecked
+        .extend(project.serve.is_some().then_some("work that starts over 4 s after the response"));
     unchecked.push("your production settings");
     add("Not checked", true, Some(unchecked.join(", ")));
     facts

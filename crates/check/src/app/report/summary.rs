@@ -1,36 +1,40 @@
 //! The result of the whole check and of each pair, and the first line that states it.
 
-use std::collections::BTreeSet;
-
-use crate::{
-    app::{
-        judge::verdict::{Severity, Verdict},
-        project::settings::Project,
-        report::{
-            advice,
-            content::{Conclusion, Content, Counts, FindingContent, PairContent},
-            finding_title, scope,
-        },
-        run::ids::Role,
-        search::findings::{CheckResult, PairResult},
+use crate::app::{
+    judge::{
+        gap::Gap,
+        verdict::{Severity, Verdict},
     },
-    engine::text::list,
+    project::settings::Project,
+    report::{
+        advice,
+        content::{Caveats, Conclusion, Content, Counts, FindingContent, PairContent, Tally},
+        coverage, finding_title, scope,
+    },
+    run::ids::Role,
+    search::findings::{CheckResult, PairResult},
 };
 use locklab_report::counted;
 
 pub(super) fn content(check: &CheckResult<'_>) -> Content {
-    let project = check.project;
     let login = &check.testbed.login;
     let findings = check.findings().into_iter();
     let findings: Vec<FindingContent> = findings
         .map(|((pair, _), it)| advice::finding(it, &check.pairs[pair].baseline.cast, login))
         .collect();
-    let mut pairs: Vec<PairContent> = check.pairs.iter().map(|it| pair(it, project)).collect();
+    let mut pairs: Vec<PairContent> = check.pairs.iter().map(|it| pair(it, check)).collect();
     for (cast, reason) in &check.unchecked {
-        pairs.retain(|it| {
-            (&it.operations, it.is_retry) != (&cast.names(), cast.is_retry)
-                || it.result == Conclusion::Fail
-        });
+        // A pair whose search had begun already has a row.
+        let is_same = |pair: &&mut PairContent| {
+            (&pair.operations, pair.is_retry) == (&cast.names(), cast.is_retry)
+        };
+        if let Some(begun) =
+            pairs.iter_mut().find(is_same).filter(|pair| pair.result != Conclusion::Fail)
+        {
+            begun.result = Conclusion::Inconclusive;
+            begun.reason = Some(reason.clone());
+            continue;
+        }
         pairs.push(PairContent {
             operations: cast.names(),
             is_retry: cast.is_retry,
@@ -40,6 +44,7 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
             single_pauses: Counts::default(),
             two_pauses: Counts::default(),
             faults: Counts::default(),
+            caveats: Caveats::default(),
         });
     }
     let doubtful = pairs.iter().find(|it| it.result == Conclusion::Inconclusive);
@@ -52,19 +57,28 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     });
     let reason = check.aborted.clone().or(doubt);
     let failure = findings.first().filter(|it| it.severity == Severity::Failure);
+    let passing =
+        check.pairs.iter().filter(|pair| pair.skip.is_none() && pair.failures().next().is_none());
+    let caveats = caveats(check, &passing.collect::<Vec<_>>());
     let (result, headline) = match (failure, &reason) {
         (Some(failure), _) => (Conclusion::Fail, failure.title.clone()),
-        (None, Some(_)) => (Conclusion::Inconclusive, inconclusive_line(check)),
-        (None, None) => (Conclusion::Pass, pass_line(check, &findings)),
+        (None, Some(_)) => (Conclusion::Inconclusive, inconclusive_line(check, &caveats)),
+        (None, None) => (Conclusion::Pass, pass_line(check, &findings, &caveats)),
     };
-    Content { result, headline, reason, findings, pairs, facts: scope::facts(check) }
+    Content { result, headline, reason, findings, pairs, caveats, facts: scope::facts(check) }
 }
 
-fn pair(pair: &PairResult<'_>, project: &Project) -> PairContent {
-    let doubt = doubt(pair, project);
-    let (result, reason) = match (pair.skip, doubt) {
-        (Some(skip), _) => (Conclusion::Skipped, Some(skip.to_string())),
+fn caveats(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Caveats {
+    Caveats { gaps: coverage::gaps(check, pairs), excuses: coverage::excuses(pairs) }
+}
+
+fn pair(pair: &PairResult<'_>, check: &CheckResult<'_>) -> PairContent {
+    let caveats = if pair.skip.is_some() { Caveats::default() } else { caveats(check, &[pair]) };
+    let idleness = pair.baseline.cast.operations().find_map(|(_, it)| check.idleness(it));
+    let (result, reason) = match (pair.skip, doubt(pair, check.project, &caveats)) {
         _ if pair.failures().next().is_some() => (Conclusion::Fail, None),
+        _ if idleness.is_some() => (Conclusion::Inconclusive, idleness),
+        (Some(skip), _) => (Conclusion::Skipped, Some(skip.to_string())),
         (None, Some(doubt)) => (Conclusion::Inconclusive, Some(doubt)),
         (None, None) => (Conclusion::Pass, None),
     };
@@ -75,7 +89,7 @@ fn pair(pair: &PairResult<'_>, project: &Project) -> PairContent {
         left_out: coverage.pending[it],
     };
     let mut verdicts: Vec<Verdict> = pair.findings.iter().map(|it| it.harm.verdict).collect();
-    verdicts.extend((!pair.unentered.is_empty()).then_some(Verdict::Procedure));
+    verdicts.extend(pair.has_closed_procedure.then_some(Verdict::Procedure));
     verdicts.dedup();
     PairContent {
         operations: pair.baseline.cast.names(),
@@ -87,14 +101,21 @@ fn pair(pair: &PairResult<'_>, project: &Project) -> PairContent {
         two_pauses: counts(1),
         faults: Counts {
             run: pair.progress.faults,
-            missed: 0,
+            missed: pair.progress.faults_missed,
             left_out: pair.progress.faults_left_out,
         },
+        caveats,
     }
 }
 
 /// Why a search without a failure is no pass.
-fn doubt(pair: &PairResult<'_>, project: &Project) -> Option<String> {
+fn doubt(pair: &PairResult<'_>, project: &Project, caveats: &Caveats) -> Option<String> {
+    if pair.progress.is_unfinished {
+        return Some("its search was interrupted".to_owned());
+    }
+    if caveats.gaps.iter().any(|gap| gap.id == Gap::OverlappingJobs) {
+        return Some("the jobs of one worker process overlap, so they cannot be paused apart, and may race even in the serial runs. Make the worker run one job at a time, with a flag such as Sidekiq's and Celery's `--concurrency 1`, or BullMQ's option `concurrency: 1`".to_owned());
+    }
     if let Some((harm, run)) = &pair.unrepeated {
         let replay = pair
             .baseline
@@ -110,7 +131,7 @@ fn doubt(pair: &PairResult<'_>, project: &Project) -> Option<String> {
             harm.verdict
         ));
     }
-    if !pair.unentered.is_empty() && project.severity(Verdict::Procedure) == Severity::Failure {
+    if pair.has_closed_procedure && project.severity(Verdict::Procedure) == Severity::Failure {
         return Some(
             "it commits on its own, so a race inside it would not show. Call it inside a transaction, \
              without a COMMIT of its own. To check only the rest, pass --allow procedure"
@@ -123,24 +144,8 @@ fn doubt(pair: &PairResult<'_>, project: &Project) -> Option<String> {
                 .to_owned(),
         );
     }
-    (project.is_strict && pair.gaps() > 0)
-        .then(|| format!("{}, which --strict does not accept", gap_clause(&[pair])))
-}
-
-fn gap_clause(pairs: &[&PairResult<'_>]) -> String {
-    let count = |count: usize| counted(count as u64, "single pause", "single pauses");
-    let left_out: usize = pairs.iter().map(|it| it.progress.coverage.pending[0]).sum();
-    let faults: usize = pairs.iter().map(|it| it.progress.faults_left_out).sum();
-    let flag =
-        if pairs.iter().any(|it| it.progress.is_out_of_time) { "--time" } else { "--budget" };
-    match (left_out, faults) {
-        (0, 0) => format!(
-            "{} could not be reached",
-            count(pairs.iter().map(|it| it.progress.coverage.missed[0]).sum())
-        ),
-        (0, _) => format!("{} could not be injected", counted(faults as u64, "fault", "faults")),
-        _ => format!("{flag} left out {}", count(left_out)),
-    }
+    let gap = caveats.gaps.first().filter(|_| project.is_strict)?;
+    Some(format!("{}, which --strict does not accept", gap.text))
 }
 
 fn schedules(check: &CheckResult<'_>) -> String {
@@ -151,44 +156,43 @@ fn schedules(check: &CheckResult<'_>) -> String {
     )
 }
 
-fn unentered_clause(check: &CheckResult<'_>) -> Option<String> {
-    let names: BTreeSet<&String> = check.pairs.iter().flat_map(|it| &it.unentered).collect();
-    let first = names.first()?;
-    Some(format!("no pause is possible inside `{first}`"))
-}
-
-fn inconclusive_line(check: &CheckResult<'_>) -> String {
-    match unentered_clause(check) {
-        Some(clause) if check.aborted.is_none() => format!("Inconclusive: {clause}."),
+fn inconclusive_line(check: &CheckResult<'_>, caveats: &Caveats) -> String {
+    let is_fatal = |gap: &&Tally<Gap>| match gap.id {
+        Gap::Procedure => check.pairs.iter().any(|pair| pair.has_closed_procedure),
+        id => id == Gap::OverlappingJobs,
+    };
+    match caveats.gaps.iter().find(is_fatal) {
+        Some(gap) if check.aborted.is_none() => format!("Inconclusive: {}.", gap.text),
         _ => format!("Inconclusive. No race was confirmed in {}.", schedules(check)),
     }
 }
 
-fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent]) -> String {
+fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Caveats) -> String {
     let pairs: Vec<&PairResult<'_>> = check.pairs.iter().collect();
-    let has_gaps = pairs.iter().any(|it| it.gaps() > 0);
+    let is_complete =
+        pairs.iter().flat_map(|pair| pair.missing_schedules()).all(|(_, count)| count == 0);
     let mut warnings: Vec<String> = findings
         .iter()
         .filter(|it| it.severity == Severity::Warning)
         .map(|it| it.id.to_string())
         .collect();
     warnings.dedup();
-    let blind_spots = list(Vec::from_iter(scope::blind_spots(check)));
-    let caveats = [
-        (!warnings.is_empty()).then(|| format!("there is a warning ({})", warnings.join(", "))),
-        has_gaps.then(|| gap_clause(&pairs)),
-        unentered_clause(check),
-        (!blind_spots.is_empty()).then(|| format!("Locklab could not compare {blind_spots}")),
-    ];
-    let caveats = caveats.into_iter().flatten().collect::<Vec<_>>().join(", and ");
+    let warning =
+        (!warnings.is_empty()).then(|| format!("there is a warning ({})", warnings.join(", ")));
+    let clauses = warning.into_iter().chain(caveats.gaps.iter().map(|gap| gap.text.clone()));
+    let clauses = clauses.collect::<Vec<_>>().join(", and ");
     let is_replay = pairs.iter().any(|it| it.progress.is_replay);
     let has_allowed = findings.iter().any(|it| it.id.severity(false, &[]) == Severity::Failure);
     let mut line = if has_allowed { "No failure in " } else { "No race in " }.to_owned();
     line += &if is_replay { "the replayed schedule".to_owned() } else { schedules(check) };
-    line += &if caveats.is_empty() { ".".to_owned() } else { format!(", but {caveats}.") };
+    match caveats.excused_schedules() {
+        0 => {}
+        excused => line += &format!(" ({excused} excused)"),
+    }
+    line += &if clauses.is_empty() { ".".to_owned() } else { format!(", but {clauses}.") };
     if is_replay {
         line += " To search all schedules, omit --replay.";
-    } else if !has_gaps {
+    } else if is_complete {
         line += if check.project.shard.count > 1 {
             " Every single pause of this shard ran."
         } else {

@@ -283,6 +283,9 @@ impl Writer {
             return;
         }
         self.blank();
+        for (heading, text) in content.caveats.lines() {
+            self.wrapped(0, INDENT, &format!("{heading}: {text}."), Style::new());
+        }
         let is_brief = content.result == Conclusion::Fail && !shows_all;
         let is_shown = |it: &&Fact| it.name == REFUSED || !is_brief && (it.is_notable || shows_all);
         for fact in content.facts.iter().filter(is_shown) {

@@ -9,6 +9,7 @@ use crate::app::{
         cast::Cast,
         history::Event,
         ids::Slot,
+        plan::FaultKind,
         step::{Step, Tampering},
     },
     search::findings::Finding,
@@ -62,7 +63,11 @@ impl<'a> Transcript<'a> {
         let is_shown = |event: &&Event| match **event {
             Event::Answered(index) | Event::Waited(index) => diagnosis.steps.contains(&index),
             Event::Crashed(_) => true,
-            Event::Ended(slot) => !run.outcome.succeeded.contains(&slot.role()),
+            // After a failed write, the success is the harm.
+            Event::Ended(slot) => {
+                !run.outcome.succeeded.contains(&slot.role())
+                    || run.fault.is_some_and(|fault| fault.kind == FaultKind::WriteError)
+            }
             Event::Paused(_) | Event::Polled(_) | Event::Stalled(_) => false,
         };
         let mut lines: Vec<Line> = Vec::new();
@@ -152,6 +157,7 @@ impl<'a> Transcript<'a> {
             reply => reply.summary(|_| false),
         };
         match step.tampering {
+            Some(Tampering::Reject) => Some("ERROR, injected by Locklab".to_owned()),
             Some(Tampering::LoseReply) => Some("done, but the reply is lost".to_owned()),
             _ => Some(summary).filter(|it| !it.is_empty()),
         }

@@ -20,7 +20,7 @@ use crate::{
             cast::Cast,
             history::Event,
             ids::{Position, Role, Slot},
-            plan::{Fault, FaultKind, Plan},
+            plan::{Fault, FaultKind, Pause, Plan},
             step::{Stage, Step, StepIndex, Tampering},
         },
         statement::{parsed::Label, sql_facts::Kind},
@@ -60,6 +60,8 @@ pub(crate) struct Conditions {
     pub is_warm_up: bool,
     /// The keys with a TTL that a whole operation leaves. A fault leaves the others as leases.
     pub lasting_keys: BTreeSet<KeyId>,
+    /// How long these steps are held before they are sent.
+    pub delays: BTreeMap<Pause, Duration>,
 }
 
 /// A step that the scheduler chose to perform.
@@ -225,7 +227,9 @@ impl<'a, 'b> Actors<'a, 'b> {
         let violation = self.traffic.borrow().violation.clone();
         let mut processes = self.testbed.processes.iter();
         let exited = processes.find_map(|(slot, it)| Some((slot, it.as_ref()?.status()?)));
-        let is_disturbed = !self.plan.pauses.is_empty() || self.conditions.fault.is_some();
+        let is_disturbed = !self.plan.pauses.is_empty()
+            || self.conditions.fault.is_some()
+            || !self.conditions.delays.is_empty();
         let (slot, reason) = match (violation, exited) {
             (Some(violation), _) => (slot, violation),
             // Its request fails too, which is judged. It starts again for the next run.
@@ -343,6 +347,26 @@ impl<'a, 'b> Actors<'a, 'b> {
         }
         self.ready = Some((slot, index));
         State::Ready(label)
+    }
+
+    async fn delay(&mut self, index: StepIndex) {
+        if self.conditions.delays.is_empty() {
+            return;
+        }
+        let delay = {
+            let steps = &self.traffic.borrow().steps;
+            let id = |step: &Step| (step.role(), step.statement.label());
+            let (actor, label) = id(&steps[index]);
+            let earlier = self
+                .performed
+                .iter()
+                .filter(|performed| id(&steps[performed.index]) == (actor, label));
+            self.conditions.delays.get(&Pause { actor, label, occurrence: earlier.count() })
+        };
+        if let Some(delay) = delay {
+            self.deadline += *delay;
+            time::sleep(*delay).await;
+        }
     }
 
     fn send(&mut self, index: StepIndex) {
@@ -483,6 +507,7 @@ impl System for Actors<'_, '_> {
                     || self.find_step(other, |it| it.stage == Stage::Sent).is_some())
         };
         let is_uncontended = self.plan.slots().filter(|other| *other != slot).all(is_stuck);
+        self.delay(index).await;
         self.performed.push(Performed { index, position: Position(actor), is_uncontended });
         self.progress += 1;
         *self.repeats[slot]
@@ -498,6 +523,13 @@ impl System for Actors<'_, '_> {
         let tampering = match fault {
             FaultKind::Crash => return self.crash(slot).await,
             FaultKind::LostReply => Tampering::LoseReply,
+            FaultKind::WriteError => {
+                let jobs =
+                    if self.cast.has_workers { 2 * waits::LATE_WORK } else { Duration::ZERO };
+                self.deadline =
+                    Instant::now() + waits::AFTER_REJECTION + self.timing.stall() + jobs;
+                Tampering::Reject
+            }
             FaultKind::Rejection => {
                 self.deadline = Instant::now() + waits::AFTER_REJECTION;
                 Tampering::Reject

@@ -5,6 +5,11 @@ use serde_json::Value;
 
 use crate::{app::run::ids::Slot, engine::text::shorten};
 
+/// How much of a response is kept. An error page with a stack trace is long.
+pub(crate) const BODY_MAX: usize = 512 << 10;
+/// The reply of the stub to a call that repeats an idempotency key.
+pub(crate) const REPLAYED: &str = "replayed";
+
 /// A request to the application, and its response.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct Exchange {
@@ -13,6 +18,7 @@ pub(crate) struct Exchange {
     pub request: String,
     /// `None` while there is no response.
     pub status: Option<u16>,
+    pub location: Option<String>,
     /// Whether the application closed the connection instead of responding.
     pub is_dropped: bool,
     /// The start of the response's body.
@@ -20,9 +26,21 @@ pub(crate) struct Exchange {
 }
 
 impl Exchange {
+    /// Whether its status is 2xx.
+    pub(crate) fn is_ok(&self) -> bool {
+        matches!(self.status, Some(200..300))
+    }
+
     /// For example, "POST /orders got 409: sold out".
     pub(crate) fn describe(&self) -> String {
         let body = shorten(&String::from_utf8_lossy(&self.body), 300);
+        if let (Some(status @ 300..400), Some(location)) = (self.status, &self.location) {
+            return format!(
+                "{} got {status}, with the location {}",
+                self.request,
+                shorten(location, 200)
+            );
+        }
         match self.status {
             Some(status) if body.is_empty() => format!("{} got {status}", self.request),
             Some(status) => format!("{} got {status}: {body}", self.request),

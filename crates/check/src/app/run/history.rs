@@ -17,13 +17,13 @@ use crate::{
             exchange::{Call, Exchange},
             ids::{Role, Slot},
             plan::{Fault, Pause, Plan, TracedStep},
-            step::{Step, StepIndex},
+            step::{Step, StepIndex, Tampering},
         },
         statement::{
             catalog::Catalog, dialect::Dialect, footprint::Footprint, reply::Conflict,
             sql_facts::Kind,
         },
-        testbed::database::table::Change,
+        testbed::database::table::{self, Change},
     },
     engine::redis_command::KeyId,
 };
@@ -123,6 +123,42 @@ impl Run {
         }
     }
 
+    /// The steps in the order in which their servers answered.
+    pub(crate) fn answered(&self) -> impl Iterator<Item = StepIndex> {
+        self.events.iter().filter_map(|event| match *event {
+            Event::Answered(index) => Some(index),
+            _ => None,
+        })
+    }
+
+    /// Whether an operation exited with 0, or got a status below 400.
+    pub(crate) fn has_ended_well(&self, role: Role) -> bool {
+        self.endings.get(&role).is_some_and(|ending| ending.has_succeeded)
+    }
+
+    /// Whether a step's transaction ended without a commit.
+    pub(crate) fn is_rolled_back(&self, step: &Step) -> bool {
+        let siblings = || self.steps.iter().filter(|other| other.transaction == step.transaction);
+        let commits = |other: &Step| {
+            other.statement.is_commit()
+                && !other.reply.is_error()
+                && other.tampering != Some(Tampering::Discard)
+        };
+        // PostgreSQL answers the commit of a failed transaction with a rollback.
+        let has_failed = siblings()
+            .rfind(|other| !other.statement.is_commit())
+            .is_some_and(|last| last.tampering == Some(Tampering::Reject));
+        step.transaction.is_some()
+            && (!siblings().any(commits) || has_failed && !self.has_changed(step))
+    }
+
+    fn has_changed(&self, step: &Step) -> bool {
+        self.state
+            .changes
+            .iter()
+            .any(|change| step.statement.target == Some(table::word(&change.table.name)))
+    }
+
     pub(crate) fn has_stalled(&self) -> bool {
         self.events.iter().any(|event| matches!(event, Event::Stalled(_)))
     }
@@ -158,8 +194,10 @@ impl Run {
 
     /// The conflicts that the database reported to operations that failed.
     pub(crate) fn conflicts(&self) -> BTreeSet<Conflict> {
-        let has_failed =
-            |step: &&Step| self.endings.get(&step.role()).is_some_and(|it| !it.has_succeeded);
+        let has_failed = |step: &&Step| {
+            self.endings.contains_key(&step.role())
+                && !self.outcome.succeeded.contains(&step.role())
+        };
         self.steps.iter().filter(has_failed).filter_map(|step| step.reply.conflict()).collect()
     }
 

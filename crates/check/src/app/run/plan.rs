@@ -83,6 +83,8 @@ pub(crate) enum FaultKind {
     Crash,
     /// The step takes effect, but its connection closes before the reply.
     LostReply,
+    /// The write gets a database error, to see whether the operation still reports success.
+    WriteError,
     /// The step gets an error, so that the application prints a stack trace.
     Rejection,
 }

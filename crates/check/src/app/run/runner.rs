@@ -84,14 +84,20 @@ impl<'a> Runner<'a> {
         self.reset().await?;
         let identities = self.prepare(cast).await?;
         let run = Box::pin(self.perform(cast, plan, conditions, &identities)).await?;
+        self.recover_from_error(&run).await?;
+        self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
+        Ok(run)
+    }
+
+    /// Restarts the processes if an injected error has left them hanging, or holding locks.
+    async fn recover_from_error(&mut self, run: &Run) -> Measured<()> {
         let has_open_transaction =
             self.testbed.gate().borrow().clients.values().any(|it| it.transactions > 0);
         let has_exited = self.testbed.processes.values().flatten().any(|it| it.status().is_some());
         if run.trace.is_empty() || has_open_transaction || has_exited {
             self.testbed.stop_all().await?;
         }
-        self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
-        Ok(run)
+        Ok(())
     }
 
     pub(crate) async fn run(&mut self, cast: &Cast<'_>, plan: &Plan) -> Measured<Run> {
@@ -120,6 +126,9 @@ impl<'a> Runner<'a> {
                 .require_copy(format!("the application runs `{}`", step.statement.text));
         }
         let mut run = performed?;
+        if conditions.fault.is_some_and(|fault| fault.kind == FaultKind::WriteError) {
+            self.recover_from_error(&run).await?;
+        }
         let clock = Clock { start, length: clock::unix_now() - start };
         if conditions.is_watched && !cast.has_workers && self.project().serve.is_some() {
             time::sleep(waits::LATE_WORK).await;
@@ -127,7 +136,7 @@ impl<'a> Runner<'a> {
         self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
         self.require_same_schema(&run, conditions).await?;
         run.state = Box::pin(self.read_state(&run, clock)).await?;
-        run.outcome = observation::observe(&run, &self.ignored);
+        observation::observe(&mut run, cast, &self.ignored);
         if !conditions.is_warm_up {
             self.calibration.background.check(&self.testbed, &self.ignored)?;
         }
@@ -209,9 +218,10 @@ impl<'a> Runner<'a> {
         } else {
             scheduler::run(&mut actors, &schedule).await
         };
-        // After a rejection, only the output matters.
-        let is_probe = fault.is_some_and(|it| it.kind == FaultKind::Rejection);
-        let trace = trace.or_else(|error| if is_probe { Ok(no_trace()) } else { Err(error) })?;
+        // After an injected error, an application may never respond.
+        let may_hang =
+            fault.is_some_and(|it| matches!(it.kind, FaultKind::Rejection | FaultKind::WriteError));
+        let trace = trace.or_else(|error| if may_hang { Ok(no_trace()) } else { Err(error) })?;
         let Actors { operations, exited, events, performed, longest_sleep, .. } = actors;
         let (steps, exchanges) = self.testbed.gate().end_run();
         let mut endings = BTreeMap::new();

@@ -13,8 +13,8 @@ use crate::{
         run::ids::{Role, Slot},
         statement::{
             parsed::{Statement, is_redis_read},
-            reply::Reply,
-            sql_facts::Kind,
+            reply::{Conflict, Reply},
+            sql_facts::{IfLocked, Kind},
         },
     },
     engine::redis_command::KeyId,
@@ -123,6 +123,22 @@ impl Step {
     pub(crate) fn written_keys(&self) -> impl Iterator<Item = KeyId> {
         let writes = self.statement.commands.iter().filter(|(name, _)| !is_redis_read(name));
         writes.map(|(_, key)| (self.database, key.clone()))
+    }
+
+    /// Whether a try-lock said that another actor has the lock.
+    pub(crate) fn is_refused_lock(&self) -> bool {
+        match self.statement.facts.if_locked {
+            IfLocked::Refuse | IfLocked::SkipRows => self.reply.is_empty(),
+            IfLocked::Fail => self.reply.conflict() == Some(Conflict::LockTimeout),
+            IfLocked::Wait => self.statement.is_redis_claim() && self.reply.is_empty(),
+        }
+    }
+
+    /// Whether a guarded `UPDATE`, or an `INSERT` that ignores conflicts, wrote no row.
+    pub(crate) fn is_void_write(&self) -> bool {
+        self.statement.kind == Kind::Write
+            && self.statement.target.is_some()
+            && self.reply.is_empty()
     }
 
     /// Whether it changed rows, keys or the outside world.

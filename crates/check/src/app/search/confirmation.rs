@@ -3,7 +3,7 @@
 
 use crate::{
     app::{
-        judge::{baseline::Baseline, evidence::Examination, rules::Harm, verdict::Verdict},
+        judge::{baseline::Baseline, evidence::Examination, excuse, rules::Harm, verdict::Verdict},
         run::{
             actors::{Conditions, Pace},
             history::Run,
@@ -35,11 +35,17 @@ pub(super) async fn investigate(
     conditions: &Conditions,
     known: &[&Harm],
 ) -> Measured<()> {
-    let Examination { run, replays, has_late_job, .. } = examination;
+    let Examination { run, replays, controls, has_late_job, .. } = examination;
     learn_peers(runner, baseline, run).await?;
     let worst = |baseline: &Baseline<'_>| baseline.new_harms(run, known).into_iter().next();
     let Some(suspect) = worst(baseline) else { return Ok(()) };
     runner.testbed.context.progress("Confirming what was found");
+    if suspect.verdict == Verdict::Error {
+        *controls = control_runs(runner, baseline, run).await?;
+        if baseline.is_pause_timeout(&suspect, run, controls) {
+            return Ok(());
+        }
+    }
     let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
     if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::Invariant) {
         let is_suspect = |baseline: &Baseline<'_>| worst(baseline).is_some();
@@ -67,6 +73,26 @@ pub(super) async fn investigate(
     }
     *has_late_job = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
     Ok(())
+}
+
+/// Runs each operation that failed alone, with the delays that the pauses have caused it.
+async fn control_runs(
+    runner: &mut Runner<'_>,
+    baseline: &Baseline<'_>,
+    run: &Run,
+) -> Measured<Vec<Run>> {
+    let mut controls = Vec::new();
+    for role in baseline.judge.new_errors(&run.outcome).into_keys() {
+        let delays = excuse::delays(run, role);
+        // An error of the database has its cause on record.
+        if !delays.is_empty() && run.steps_of(role).all(|step| step.reply.conflict().is_none()) {
+            let conditions = Conditions { delays, ..Conditions::default() };
+            controls.push(
+                runner.run_under(&baseline.cast, &baseline.alone(role).plan, &conditions).await?,
+            );
+        }
+    }
+    Ok(controls)
 }
 
 /// Repeats the serial orders that could match a run if their generated values were known.

@@ -1,6 +1,9 @@
 //! What a check has found and covered, derived from its runs. Nothing here uses a server.
 
-use std::collections::BTreeSet;
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem, ptr,
+};
 
 use serde::{Deserialize, Serialize};
 
@@ -13,15 +16,21 @@ use crate::app::{
     judge::{
         baseline::{Baseline, Confirmation},
         evidence::{Entry, Examination},
+        excuse::Excuse,
+        gap::{self, Gap, Gaps},
         rules::Harm,
+        success,
         verdict::{Severity, Verdict},
     },
-    project::settings::Project,
-    run::{cast::Cast, history::Run, ids::Role, step::Step},
+    project::{operation::Operation, settings::Project},
+    run::{cast::Cast, history::Run, ids::Role},
     search::explorer::Coverage,
     statement::{reply::Conflict, sql_facts::Interior},
     testbed::database::login::Login,
 };
+
+/// The search of a pair ends with this many distinct findings.
+pub(crate) const FINDINGS_MAX: usize = 5;
 
 /// Everything that a report is made from.
 pub(crate) struct CheckResult<'a> {
@@ -37,6 +46,42 @@ pub(crate) struct CheckResult<'a> {
 }
 
 impl CheckResult<'_> {
+    /// Why an operation was not put to the test, if it did its work in no serial run of any pair.
+    pub(crate) fn idleness(&self, operation: &Operation) -> Option<String> {
+        let mut last_response = None;
+        for baseline in self.pairs.iter().map(|pair| &pair.baseline) {
+            for (role, _) in baseline.cast.operations().filter(|(_, own)| ptr::eq(*own, operation))
+            {
+                if baseline
+                    .serial
+                    .iter()
+                    .any(|run| success::has_worked(run, role, operation, &baseline.ignored))
+                {
+                    return None;
+                }
+                last_response =
+                    last_response.or(baseline.alone(role).exchanges_of(role).next_back());
+            }
+        }
+        let name =
+            operation.name.as_ref().map_or("the operation".to_owned(), |name| format!("`{name}`"));
+        let response = self
+            .testbed
+            .login
+            .mask(&last_response.filter(|_| self.project.replay.is_none())?.describe());
+        let (problem, advice) = match operation.success {
+            Some(_) => (
+                "never got the response that `success` describes",
+                "Check that key, and the request",
+            ),
+            None => (
+                "changed nothing in any serial run",
+                "Check its login, its CSRF token and its fields, and pass --worker if it only enqueues a job. If it is meant to change nothing, set its key `success` in locklab.toml",
+            ),
+        };
+        Some(format!("{name} {problem}, so a race in it would not show. {advice}.\n{response}"))
+    }
+
     /// Each finding with the index of its pair and its own, the worst first.
     pub(crate) fn findings(&self) -> Vec<((usize, usize), &Finding)> {
         let pairs = self.pairs.iter().enumerate();
@@ -60,6 +105,9 @@ pub(crate) struct TestbedFacts {
     pub is_seed_reused: bool,
     /// How many statements the idle application repeats.
     pub background_statements: usize,
+    /// The tables of those statements.
+    #[serde(default)]
+    pub background_tables: BTreeSet<String>,
     /// The tables that the idle workers write.
     pub heartbeats: BTreeSet<String>,
     pub is_isolated: bool,
@@ -99,14 +147,18 @@ pub(crate) enum Skip {
 
 /// How far the search of a pair has come.
 #[derive(Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
 pub(crate) struct Progress {
     pub coverage: Coverage,
-    /// How many crashes and lost replies were injected, and how many were not.
+    /// How many faults were injected, were not tried, and were tried without reaching their step.
     pub faults: usize,
     pub faults_left_out: usize,
+    pub faults_missed: usize,
     /// Whether the schedule of `--replay` applied, so that no other ran.
     pub is_replay: bool,
     pub is_out_of_time: bool,
+    /// True until the search has come to its end.
+    pub is_unfinished: bool,
 }
 
 pub(crate) struct PairResult<'a> {
@@ -120,8 +172,12 @@ pub(crate) struct PairResult<'a> {
     pub unrepeated: Option<(Harm, Run)>,
     /// The errors that failed an operation and left the rows correct.
     pub conflicts: BTreeSet<Conflict>,
-    /// The round trips inside which no pause could be made.
-    pub unentered: BTreeSet<String>,
+    /// How many schedules passed with each excuse.
+    pub excuses: BTreeMap<Excuse, usize>,
+    /// The gaps that single runs have shown.
+    gaps: Gaps,
+    /// Whether a round trip that cannot be paused also commits, so that nothing of it was tested.
+    pub has_closed_procedure: bool,
     pub skip: Option<Skip>,
 }
 
@@ -134,8 +190,13 @@ impl<'a> PairResult<'a> {
             [2, _] if !is_observable => Some(Skip::ReadOnly),
             _ => None,
         };
+        let mut gaps = Gaps::new();
+        baseline.serial.iter().for_each(|run| gap::add_of_run(&mut gaps, run));
         Self {
-            unentered: unentered(forward).filter(|_| skip.is_none()).collect(),
+            has_closed_procedure: skip.is_none()
+                && baseline.serial.iter().any(has_closed_procedure),
+            gaps,
+            excuses: BTreeMap::new(),
             baseline,
             findings: Vec::new(),
             progress: Progress::default(),
@@ -149,19 +210,37 @@ impl<'a> PairResult<'a> {
     /// Judges a schedule. Returns the verdicts of its new findings.
     pub(crate) fn add_schedule(&mut self, examination: &Examination) -> Vec<Verdict> {
         let Examination { run, number, count, .. } = examination;
-        if let Some(evidence) = &mut self.baseline.evidence {
-            evidence.add_schedule(examination);
-        }
         self.stalled += if run.has_stalled() { *count } else { 0 };
-        if self.unentered.is_empty() {
-            self.unentered.extend(unentered(run));
-        }
+        self.has_closed_procedure |= has_closed_procedure(run);
+        gap::add_of_run(&mut self.gaps, run);
         let known: Vec<&Harm> = self.findings.iter().map(|it| &it.harm).collect();
-        match self.baseline.confirm(examination, &known) {
-            Confirmation::Cleared => self.conflicts.extend(run.conflicts()),
+        let confirmation = self.baseline.confirm(examination, &known);
+        let excuse = match confirmation {
+            Confirmation::Cleared(excuse) => {
+                gap::add_of_comparison(&mut self.gaps, &self.baseline, &run.outcome);
+                excuse
+            }
+            _ => None,
+        };
+        if let Some(evidence) = &mut self.baseline.evidence {
+            evidence.add_schedule(
+                examination,
+                &format!("{:?}", (mem::discriminant(&confirmation), excuse, &self.gaps)),
+            );
+        }
+        match confirmation {
+            Confirmation::Known => {}
+            Confirmation::Cleared(_) => {
+                self.conflicts.extend(run.conflicts());
+                excuse
+                    .into_iter()
+                    .for_each(|excuse| *self.excuses.entry(excuse).or_default() += count);
+            }
             Confirmation::Unrepeated(harm) => {
                 if self.baseline.cast.project.severity(harm.verdict) == Severity::Failure {
                     self.unrepeated.get_or_insert_with(|| (harm, run.clone()));
+                } else {
+                    gap::add(&mut self.gaps, Gap::UnrepeatedWarning, [harm.verdict.to_string()]);
                 }
             }
             Confirmation::Confirmed(harms) => {
@@ -195,10 +274,23 @@ impl<'a> PairResult<'a> {
         self.findings.sort_by_key(|it| (it.severity, it.harm.verdict));
     }
 
-    /// The single pauses and faults that a complete search would have run too.
-    pub(crate) fn gaps(&self) -> usize {
-        let Progress { coverage, faults_left_out, .. } = &self.progress;
-        coverage.pending[0] + coverage.missed[0] + faults_left_out
+    /// The schedules that a complete search would have run too, with one pause or a fault.
+    pub(crate) fn missing_schedules(&self) -> [(Gap, usize); 4] {
+        let Progress { coverage, faults_left_out, faults_missed, .. } = self.progress;
+        [
+            (Gap::PauseLeftOut, coverage.pending[0]),
+            (Gap::PauseMissed, coverage.missed[0]),
+            (Gap::FaultLeftOut, faults_left_out),
+            (Gap::FaultMissed, faults_missed),
+        ]
+    }
+
+    pub(crate) fn gaps(&self, testbed: &TestbedFacts) -> Gaps {
+        let mut gaps = self.gaps.clone();
+        gap::add_of_baseline(&mut gaps, &self.baseline, &testbed.background_tables);
+        let missing = self.missing_schedules().into_iter().filter(|(_, count)| *count > 0);
+        gaps.extend(missing.map(|(gap, _)| (gap, BTreeSet::new())));
+        gaps
     }
 
     pub(crate) fn schedules(&self) -> usize {
@@ -210,12 +302,8 @@ impl<'a> PairResult<'a> {
     }
 }
 
-/// The round trips of a run that commit on their own.
-fn unentered(run: &Run) -> impl Iterator<Item = String> {
-    let is_closed =
-        |step: &&Step| step.statement.interior == Interior::Closed && step.transaction.is_none();
-    let mut labels = BTreeSet::new();
-    let steps =
-        run.steps.iter().filter(is_closed).filter(move |it| labels.insert(it.statement.label()));
-    steps.map(|it| it.statement.text.clone())
+fn has_closed_procedure(run: &Run) -> bool {
+    run.steps
+        .iter()
+        .any(|step| step.statement.interior == Interior::Closed && step.transaction.is_none())
 }

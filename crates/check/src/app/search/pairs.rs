@@ -73,12 +73,21 @@ impl<'a> Check<'a> {
     /// The result so far.
     pub(crate) fn result(&mut self) -> &CheckResult<'a> {
         let Runner { testbed, calibration, .. } = &self.runners[0];
+        let traffic = testbed.gate().borrow();
+        let background = traffic
+            .application_idle
+            .0
+            .iter()
+            .filter(|(label, _)| traffic.background.contains(label));
         self.result.testbed = TestbedFacts {
             versions: testbed.versions.clone(),
             restart_reason: calibration.restart_reason.clone(),
             copy_reason: self.context.copy_reason(),
             is_seed_reused: testbed.seed.as_ref().is_some_and(|seed| seed.is_reused),
-            background_statements: testbed.gate().borrow().background.len(),
+            background_statements: traffic.background.len(),
+            background_tables: background
+                .flat_map(|(_, idle)| idle.statement.tables.clone())
+                .collect(),
             heartbeats: testbed.heartbeats.clone(),
             is_isolated: isolation::is_active(),
             refusals: refusals(),
@@ -147,7 +156,7 @@ impl<'a> Check<'a> {
         let runner = &mut self.runners[0];
         let tables: Vec<_> =
             runner.testbed.stores.iter().flat_map(|it| it.tables.clone()).collect();
-        let baseline = serial_runs::measure(runner, *cast).await;
+        let baseline = serial_runs::measure(runner, cast.clone()).await;
         // With a copy, the operation may create the table that is to be ignored.
         if self.context.copy_reason().is_none() {
             runner.ignored.check(&tables)?;
@@ -163,10 +172,13 @@ impl<'a> Check<'a> {
         let Some(result) = self.result.pairs.last_mut().filter(|_| !is_skipped) else {
             return Ok(());
         };
+        result.progress.is_unfinished = true;
         if explores_pauses {
             warm_up_others(&mut self.runners, &mut result.baseline).await?;
         }
-        Search { runners: &mut self.runners, result, deadline }.run(explores_pauses).await
+        Search { runners: &mut self.runners, result, deadline }.run(explores_pauses).await?;
+        result.progress.is_unfinished = false;
+        Ok(())
     }
 
     /// A pass needs evidence that each operation, and the worker, did something.
@@ -207,6 +219,10 @@ impl<'a> Check<'a> {
                 return Err(runner.explain(&reason, run, *role).await);
             }
         }
+        // The report explains a request that has succeeded without doing its work.
+        if self.context.project.operations.iter().any(|it| self.result.idleness(it).is_some()) {
+            return Ok(());
+        }
         if self.context.project.worker.is_some() && !runs().any(|(_, run)| run.has_job()) {
             let reason = "the worker ran no job within 4 s of an operation. Check that it listens to the queue \
                 that the operation uses, that the job has no delay, and that the seed has no job of that kind";
@@ -221,6 +237,22 @@ impl<'a> Check<'a> {
                 .await);
         }
         Ok(())
+    }
+
+    /// Ends the search early. The pairs that it has not reached get a row in the report too.
+    pub(crate) fn abort(&mut self, reason: String) {
+        let CheckResult { project, pairs, unchecked, aborted, .. } = &mut self.result;
+        let known = pairs
+            .iter()
+            .map(|pair| &pair.baseline.cast)
+            .chain(unchecked.iter().map(|(cast, _)| cast));
+        let known: Vec<_> = known.map(|cast| (cast.names(), cast.is_retry)).collect();
+        let unreached = casts(project)
+            .into_iter()
+            .filter(|cast| !known.contains(&(cast.names(), cast.is_retry)));
+        unchecked
+            .extend(unreached.map(|cast| (cast, "the check ended before this pair".to_owned())));
+        *aborted = Some(reason);
     }
 
     /// Finds source lines, and then tries fixes. `preview` is called before each trial.

@@ -1,7 +1,7 @@
 //! Saves the runs of a check, and judges them again without a server. The format is only for
 //! Locklab's own tests.
 
-use std::{fs, path::Path};
+use std::{fs, mem, path::Path};
 
 use serde::{Deserialize, Serialize};
 
@@ -82,14 +82,24 @@ impl SavedResult {
         let cast = |(names, is_retry): SavedCast| Cast::named(project, names.as_ref(), is_retry);
         let ignored = Ignored::new(&project.ignore, testbed.heartbeats.clone());
         let judge_pair = |mut saved: SavedPair| {
+            saved
+                .evidence
+                .runs_mut()
+                .into_iter()
+                .for_each(|run| run.parse_again(project.db, &catalog));
+            let serial = mem::take(&mut saved.evidence.serial);
+            let baseline = Baseline::new(
+                cast(saved.cast),
+                ignored.clone(),
+                serial,
+                saved.evidence.order_varies,
+            );
             for run in saved.evidence.runs_mut() {
-                run.parse_again(project.db, &catalog);
-                run.outcome = observation::observe(run, &ignored);
+                observation::observe(run, &baseline.cast, &ignored);
             }
-            let Evidence { serial, order_varies, entries, .. } = saved.evidence;
-            let baseline = Baseline::new(cast(saved.cast), ignored.clone(), serial, order_varies);
-            let mut pair = PairResult { progress: saved.progress, ..PairResult::new(baseline) };
-            for entry in entries {
+            let mut pair = PairResult::new(baseline);
+            pair.progress = saved.progress;
+            for entry in saved.evidence.entries {
                 match entry {
                     Entry::Reference(run) => pair.baseline.add_reference(run),
                     Entry::Schedule(examination) => drop(pair.add_schedule(&examination)),

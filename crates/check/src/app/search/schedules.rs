@@ -25,7 +25,7 @@ use crate::{
         search::{
             confirmation,
             explorer::{Depth, Explorer},
-            findings::PairResult,
+            findings::{FINDINGS_MAX, PairResult},
             serial_runs::sample,
         },
         statement::{parsed::Label, sql_facts::Kind},
@@ -33,8 +33,6 @@ use crate::{
     engine::{flags::seconds, inconclusive::Measured},
 };
 
-/// The search of a pair ends with this many distinct findings.
-const FINDINGS_MAX: usize = 5;
 /// How often a replayed schedule must pass: usually, and if the order of statements varies.
 const REPLAY_PASSES: usize = 2;
 const VARYING_REPLAY_PASSES: usize = 30;
@@ -54,7 +52,10 @@ impl Search<'_, '_> {
         let serial = &self.result.baseline.serial;
 
         if let Some(run) = serial.iter().find(|it| it.outcome.violation.is_some()).cloned() {
-            return self.examine(run, &Conditions::default()).await;
+            self.examine(run, &Conditions::default()).await?;
+            if self.result.failures().next().is_some() {
+                return Ok(());
+            }
         }
         if let Some(replay) = &self.runners[0].project().replay
             && self.replay(replay).await?
@@ -86,7 +87,7 @@ impl Search<'_, '_> {
             .iter()
             .map(|pause| present_id(*pause, baseline.starting_with(replay.first)))
             .collect();
-        let plan = Plan { pauses, ..baseline.cast.starting_with(replay.first) };
+        let plan = Plan { pauses, ..self.plan_with(replay.fault, replay.first) };
         let varies = baseline.order_varies || baseline.judge.depends_on_chance();
         let conditions =
             self.conditions(replay.fault.map(|fault| Fault {
@@ -115,6 +116,15 @@ impl Search<'_, '_> {
         Ok(true)
     }
 
+    /// A write that fails is followed by no retry, because it may be reported as a success.
+    fn plan_with(&self, fault: Option<Fault>, first: Role) -> Plan {
+        let baseline = &self.result.baseline;
+        match fault {
+            Some(Fault { kind: FaultKind::WriteError, .. }) => baseline.alone(Role::A).plan.clone(),
+            _ => baseline.cast.starting_with(first),
+        }
+    }
+
     fn conditions(&self, fault: Option<Fault>) -> Conditions {
         let alone = self.result.baseline.alone(Role::A);
         let mut lasting_keys = BTreeSet::new();
@@ -133,18 +143,15 @@ impl Search<'_, '_> {
     async fn inject_faults(&mut self) -> Measured<()> {
         let twice = self.result.baseline.starting_with(Role::A).clone();
         self.result.progress.faults += 1;
-        self.examine(twice.clone(), &Conditions::default()).await?;
+        self.examine(twice, &Conditions::default()).await?;
         let project = self.runners[0].project();
         let mut faults = faults(self.result.baseline.alone(Role::A));
         faults.retain(|fault| project.shard.owns(fault.step));
         let limit =
             if project.budget.covers_single_pauses { usize::MAX } else { project.budget.schedules };
+        self.result.progress.faults_left_out = faults.len();
         for (number, fault) in faults.iter().enumerate() {
-            if self.result.failures().next().is_some() {
-                break;
-            }
-            if number >= limit || self.is_out_of_time() {
-                self.result.progress.faults_left_out += faults.len() - number;
+            if self.result.failures().next().is_some() || number >= limit || self.is_out_of_time() {
                 break;
             }
             self.runners[0].testbed.context.progress(format!(
@@ -152,14 +159,15 @@ impl Search<'_, '_> {
                 faults.len()
             ));
             let conditions = self.conditions(Some(*fault));
-            let run = self.runners[0]
-                .run_under(&self.result.baseline.cast, &twice.plan, &conditions)
-                .await?;
+            let plan = self.plan_with(Some(*fault), Role::A);
+            let run =
+                self.runners[0].run_under(&self.result.baseline.cast, &plan, &conditions).await?;
+            self.result.progress.faults_left_out -= 1;
             if run.is_complete() {
                 self.result.progress.faults += 1;
                 self.examine(run, &conditions).await?;
             } else {
-                self.result.progress.faults_left_out += 1;
+                self.result.progress.faults_missed += 1;
             }
         }
         Ok(())
@@ -376,7 +384,7 @@ fn pausable(run: &Run, steady: &BTreeSet<Label>) -> Vec<TracedStep> {
 }
 
 /// A crash after each write, and a lost reply to each step that makes a write last. Any other crash
-/// leaves what one of these does.
+/// leaves what one of these does. Then a database error at each write before the response.
 fn faults(alone: &Run) -> Vec<Fault> {
     let mut faults = Vec::new();
     let mut follows_write = false;
@@ -389,5 +397,12 @@ fn faults(alone: &Run) -> Vec<Fault> {
         );
         follows_write = is_end || step.statement.may_change();
     }
+    let writes = alone.performed().filter(|(traced, step)| {
+        traced.id.actor == Role::A
+            && step.statement.kind == Kind::Write
+            && step.has_effect()
+            && !step.follows_response
+    });
+    faults.extend(writes.map(|(traced, _)| Fault { step: traced.id, kind: FaultKind::WriteError }));
     faults
 }

@@ -2,7 +2,10 @@
 
 mod explanation;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt,
+};
 
 use serde_json::Value;
 
@@ -53,6 +56,13 @@ pub(crate) struct Uncompared {
     pub row: Option<String>,
 }
 
+impl fmt::Display for Uncompared {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { table, column, row } = self;
+        write!(formatter, "{table}.{column} ({})", row.as_deref().unwrap_or("new values"))
+    }
+}
+
 impl Uncompared {
     /// Whether it is this cell as a whole, and not a member of its JSON.
     pub(crate) fn is(&self, difference: &Difference, cell: &Cell) -> bool {
@@ -97,16 +107,23 @@ impl Pattern {
 
     /// Whether a one-to-one renaming makes the rows and calls equal, and perhaps the replies.
     pub(crate) fn matches(&self, run: Sample<'_>, with_replies: bool) -> bool {
+        let assign = |renames| self.assign(run, with_replies, renames);
+        assign(true).or_else(|| assign(false)).unwrap_or(false)
+    }
+
+    /// Whether the search for a renaming gives up, so that any generated values match.
+    pub(crate) fn is_ambiguous(&self, run: Sample<'_>) -> bool {
+        self.assign(run, false, true).is_none()
+    }
+
+    /// `None` if the search takes too long.
+    fn assign(&self, run: Sample<'_>, with_replies: bool, renames: bool) -> Option<bool> {
         let is_compared = |record: &&Record| with_replies || record.source != Source::Reply;
         let items: Vec<&Item> = self.items.iter().filter(|it| is_compared(&&it.sample)).collect();
         let Some(candidates) = candidates(&items, run.records.iter().filter(is_compared)) else {
-            return false;
+            return Some(false);
         };
-        let mut matcher = self.matcher(run.clock, true);
-        assign(&items, &candidates, &mut matcher).unwrap_or_else(|| {
-            matcher.renaming = None;
-            assign(&items, &candidates, &mut matcher).unwrap_or(false)
-        })
+        assign(&items, &candidates, &mut self.matcher(run.clock, renames))
     }
 
     /// Whether some reply of the serial runs has the form of this one.

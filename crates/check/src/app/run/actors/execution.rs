@@ -127,6 +127,8 @@ fn build(
     }
     let defaults = [
         (header::HOST, Some(app.to_string())),
+        // Laravel and Rails otherwise answer a refusal with a redirect.
+        (header::ACCEPT, template.json.as_ref().map(|_| "application/json".to_owned())),
         (header::CONTENT_TYPE, content_type.map(str::to_owned)),
         (header::CONTENT_LENGTH, (!template.method.is_safe()).then(|| body.len().to_string())),
     ];

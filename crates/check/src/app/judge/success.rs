@@ -1,0 +1,308 @@
+//! Which responses mean that an operation succeeded, and whether it did any work.
+//!
+//! A status alone does not say so: a form may answer a refusal with 200, and a missing login with a
+//! redirect. So success is learned from the serial runs in which the operation had an effect.
+
+use std::collections::BTreeSet;
+
+use url::Url;
+
+use crate::{
+    app::{
+        judge::observation,
+        project::{
+            ignore::Ignored,
+            operation::{Operation, SuccessRule},
+        },
+        run::{
+            exchange::Exchange,
+            history::{Exit, Run},
+            ids::Role,
+            step::Step,
+        },
+        statement::sql_facts::{Kind, Verb},
+        testbed::database::table,
+    },
+    engine::redis_command::KeyId,
+};
+
+/// Columns in which frameworks keep the content of a session.
+const SESSION_COLUMNS: [&str; 6] =
+    ["attribute_bytes", "data", "payload", "sess", "sess_data", "session_data"];
+const LOGIN_WORDS: [&str; 3] = ["login", "logon", "signin"];
+
+#[derive(Debug, Clone, Default, PartialEq, Eq)]
+pub(crate) enum Success {
+    /// Any status below 400, until more is known.
+    #[default]
+    NoError,
+    Configured(SuccessRule),
+    /// Any 2xx.
+    Ok,
+    /// A redirect to one of these places, in which `*` stands for an id.
+    Redirect(BTreeSet<String>),
+}
+
+impl Success {
+    pub(crate) fn of(operation: &Operation) -> Self {
+        operation.success.clone().map_or(Self::NoError, Self::Configured)
+    }
+
+    /// `roles` are those that the operation has in these serial runs.
+    pub(crate) fn learn(
+        operation: &Operation,
+        roles: &[Role],
+        serial: &[Run],
+        ignored: &Ignored,
+    ) -> Self {
+        let runs = serial.iter().flat_map(|run| roles.iter().map(move |role| (run, *role)));
+        let effective =
+            runs.filter(|(run, role)| run.has_ended_well(*role) && has_effect(run, *role, ignored));
+        let responses: Vec<&Exchange> =
+            effective.filter_map(|(run, role)| only_response(run, role)).collect();
+        let places: BTreeSet<String> =
+            responses.iter().filter_map(|response| place(response)).collect();
+        match &operation.success {
+            None if !places.is_empty() => {
+                Self::Redirect(places.iter().map(|place| generalized(place, &places)).collect())
+            }
+            None if !responses.is_empty() && responses.iter().all(|response| response.is_ok()) => {
+                Self::Ok
+            }
+            _ => Self::of(operation),
+        }
+    }
+
+    pub(crate) fn is_met(&self, run: &Run, role: Role) -> bool {
+        let is_accepted = match (self, only_response(run, role)) {
+            (Self::Configured(rule), _) => {
+                let Some(response) = run.exchanges_of(role).next_back() else {
+                    return run.has_ended_well(role);
+                };
+                // A request has no exit code, so the rule may also accept an error status.
+                let has_exited_well = run
+                    .endings
+                    .get(&role)
+                    .is_some_and(|ending| ending.exit.is_none_or(|exit| exit == Exit::Code(0)));
+                return has_exited_well && meets(rule, response);
+            }
+            (Self::Ok, Some(response)) => response.is_ok(),
+            (Self::Redirect(places), Some(response)) => {
+                place(response).is_some_and(|own| places.iter().any(|place| is_like(&own, place)))
+            }
+            _ => true,
+        };
+        is_accepted && run.has_ended_well(role)
+    }
+}
+
+fn meets(SuccessRule { status, location, body }: &SuccessRule, response: &Exchange) -> bool {
+    let has_location = |pattern: &String| {
+        let own = response.location.as_deref().map(path_and_query).unwrap_or_default();
+        let own =
+            if pattern.contains('?') { &own } else { own.split('?').next().unwrap_or_default() };
+        is_like(own, &path_and_query(pattern))
+    };
+    response.status.is_some_and(|own| status.map_or(own < 400, |status| own == status))
+        && location.as_ref().is_none_or(has_location)
+        && body.as_ref().is_none_or(|text| String::from_utf8_lossy(&response.body).contains(text))
+}
+
+/// The response of an operation that sends one request. A longer script judges its own.
+fn only_response(run: &Run, role: Role) -> Option<&Exchange> {
+    let mut exchanges = run.exchanges_of(role);
+    exchanges.next().filter(|_| exchanges.next().is_none())
+}
+
+/// Each instance of the application has its own port, so the origin is left out.
+fn path_and_query(location: &str) -> String {
+    let url = Url::parse("http://localhost").and_then(|base| base.join(location));
+    url.map_or_else(
+        |_| location.to_owned(),
+        |url| url[url::Position::BeforePath..url::Position::AfterQuery].to_owned(),
+    )
+}
+
+const SEPARATORS: [char; 4] = ['/', '?', '&', '='];
+
+/// Where a response redirects, with `*` for each part that has a digit.
+fn place(response: &Exchange) -> Option<String> {
+    let location =
+        response.location.as_ref().filter(|_| matches!(response.status, Some(300..400)))?;
+    let part = |part: &str| {
+        let name = part.trim_end_matches(SEPARATORS);
+        if name.contains(|character: char| character.is_ascii_digit()) {
+            format!("*{}", &part[name.len()..])
+        } else {
+            part.to_owned()
+        }
+    };
+    Some(path_and_query(location).split_inclusive(SEPARATORS).map(part).collect())
+}
+
+/// A place with `*` for a later part in which alone it differs from another: an id without digits.
+fn generalized(place: &str, places: &BTreeSet<String>) -> String {
+    let parts: Vec<&str> = place.split_inclusive(SEPARATORS).collect();
+    let with_id_at = |index: usize| {
+        let separator = &parts[index][parts[index].trim_end_matches(SEPARATORS).len()..];
+        format!("{}*{separator}{}", parts[..index].concat(), parts[index + 1..].concat())
+    };
+    let mut patterns = (2..parts.len()).map(with_id_at);
+    let shared = patterns
+        .find(|pattern| places.iter().any(|other| other != place && is_like(other, pattern)));
+    shared.unwrap_or_else(|| place.to_owned())
+}
+
+/// Whether two places are equal, where `*` in the pattern stands for any one part.
+fn is_like(place: &str, pattern: &str) -> bool {
+    let [own, expected] = [place, pattern].map(|text| text.split(SEPARATORS));
+    own.clone().count() == expected.clone().count()
+        && own.zip(expected).all(|(own, expected)| expected == "*" || own == expected)
+}
+
+/// The places to which an operation redirects after its work, but that also look like a refusal.
+pub(super) fn unclear_places(
+    success: &Success,
+    serial: &[Run],
+    role: Role,
+    ignored: &Ignored,
+) -> Vec<String> {
+    let Success::Redirect(places) = success else { return Vec::new() };
+    let idle =
+        serial.iter().filter(|run| success.is_met(run, role) && !has_effect(run, role, ignored));
+    let refusals = idle.filter_map(|run| place(only_response(run, role)?));
+    let is_login = |place: &&String| {
+        let letters =
+            place.split('?').next().unwrap_or_default().to_lowercase().replace(['-', '_'], "");
+        LOGIN_WORDS.iter().any(|word| letters.contains(word))
+    };
+    refusals.chain(places.iter().filter(is_login).cloned()).collect()
+}
+
+/// Whether an operation has shown in a run that it does its work. One that sends no request through
+/// Locklab has only its exit code to show.
+pub(crate) fn has_worked(run: &Run, role: Role, operation: &Operation, ignored: &Ignored) -> bool {
+    let is_read = |exchange: &Exchange| exchange.request.starts_with("GET ") && exchange.is_ok();
+    run.outcome.succeeded.contains(&role)
+        && (operation.success.is_some()
+            || run.exchanges_of(role).all(is_read)
+            || has_effect(run, role, ignored))
+}
+
+/// Whether an operation changed something for good. Touching a session is no such change.
+fn has_effect(run: &Run, role: Role, ignored: &Ignored) -> bool {
+    // A refused request may also write to Redis: to its session, or to a rate limit.
+    let is_redis_work = |step: &Step| {
+        let is_session =
+            |(_, key): KeyId| String::from_utf8_lossy(&key).to_lowercase().contains("sess");
+        let is_upkeep = |(name, _): &(String, Vec<u8>)| {
+            observation::PLAIN_SETS.contains(&name.as_str())
+                || name.contains("INCR")
+                || name.contains("EXPIRE")
+        };
+        let is_ok = run.exchanges_of(role).all(Exchange::is_ok);
+        let is_enqueue = run.has_job() && !step.statement.commands.iter().all(is_upkeep);
+        match step.written_keys().all(is_session) {
+            true => step.statement.may_delete_key(),
+            false => is_enqueue || is_ok && !step.statement.is_redis_claim(),
+        }
+    };
+    let mut steps = run.steps_of(role).filter(|step| step.has_effect());
+    steps.any(|step| {
+        if step.statement.kind == Kind::Redis {
+            is_redis_work(step)
+        } else {
+            is_lasting_work(run, step, ignored)
+        }
+    })
+}
+
+/// Whether a step made an outside call, or committed a change to rows that are compared.
+pub(super) fn is_lasting_work(run: &Run, step: &Step, ignored: &Ignored) -> bool {
+    let statement = &step.statement;
+    let is_session = |name: &String| {
+        let tables = run.state.changes.iter().map(|change| &change.table);
+        let mut columns = tables
+            .filter(|table| table::word(&table.name) == *name)
+            .flat_map(|table| &table.columns)
+            .peekable();
+        // A table whose rows have not changed is not recorded, and has had no effect either.
+        name.contains("session")
+            && (columns.peek().is_none()
+                || columns
+                    .any(|column| SESSION_COLUMNS.contains(&column.name.to_lowercase().as_str())))
+    };
+    let is_upkeep = |table: &String| {
+        ignored.has_word(table) || is_session(table) && statement.facts.verb != Verb::Delete
+    };
+    step.has_effect()
+        && statement.kind != Kind::Redis
+        && !run.is_rolled_back(step)
+        && !statement.target.as_ref().is_some_and(is_upkeep)
+        && !statement.call_name().is_some_and(|name| ignored.has(name))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn redirect(location: &str) -> Exchange {
+        let location = Some(location.to_owned());
+        Exchange {
+            slot: Slot::A,
+            request: String::new(),
+            status: Some(302),
+            location,
+            is_dropped: false,
+            body: b"Thanks".to_vec(),
+        }
+    }
+
+    #[test]
+    fn a_place_keeps_its_words_and_loses_its_ids() {
+        let learned = [
+            "http://127.0.0.1:8000/orders/17/?step=done#top",
+            "/u/ann",
+            "/u/bob",
+            "/thanks",
+            "/queued",
+        ];
+        let places: BTreeSet<String> =
+            learned.iter().filter_map(|it| place(&redirect(it))).collect();
+        for (location, expected) in [
+            ("/orders/9/?step=done", true),
+            ("/orders/9/?step=failed", false),
+            ("/u/eve", true),
+            ("/login", false),
+        ] {
+            let own = place(&redirect(location)).unwrap();
+            assert_eq!(
+                places.iter().any(|it| is_like(&own, &generalized(it, &places))),
+                expected,
+                "{location}"
+            );
+        }
+    }
+
+    #[test]
+    fn every_part_of_a_rule_must_hold() {
+        let rule = |status, location: &str, body: &str| SuccessRule {
+            status,
+            location: Some(location.to_owned()),
+            body: Some(body.to_owned()),
+        };
+        for (rule, expected) in [
+            (rule(None, "/orders/*", "Thanks"), true),
+            (rule(Some(302), "/orders/7?new=1", "han"), true),
+            (rule(Some(303), "/orders/*", "Thanks"), false),
+            (rule(None, "/orders", "Thanks"), false),
+            (rule(None, "/orders/*", "Sorry"), false),
+        ] {
+            assert_eq!(
+                meets(&rule, &redirect("https://shop/orders/7?new=1")),
+                expected,
+                "{rule:?}"
+            );
+        }
+    }
+}

@@ -1,0 +1,96 @@
+//! Puts the gaps and the excuses of pairs into words.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use locklab_report::counted;
+
+use crate::{
+    app::{
+        judge::{
+            excuse::Excuse,
+            gap::{Gap, Gaps},
+        },
+        report::content::Tally,
+        search::findings::{CheckResult, FINDINGS_MAX, PairResult},
+    },
+    engine::text::list,
+};
+
+/// The gaps of these pairs, by kind.
+pub(super) fn gaps(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Vec<Tally<Gap>> {
+    let mut gaps = Gaps::new();
+    for (gap, subjects) in pairs.iter().flat_map(|pair| pair.gaps(&check.testbed)) {
+        gaps.entry(gap).or_default().extend(subjects);
+    }
+    let tally = |(gap, subjects): (Gap, BTreeSet<String>)| {
+        let missing = pairs.iter().flat_map(|pair| pair.missing_schedules());
+        let schedules: usize =
+            missing.filter(|(kind, _)| *kind == gap).map(|(_, count)| count).sum();
+        let count = schedules.max(subjects.len()).max(1);
+        Tally { id: gap, count, text: describe(gap, count, Vec::from_iter(subjects), pairs) }
+    };
+    gaps.into_iter().map(tally).collect()
+}
+
+/// A clause that can follow "but".
+fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<'_>]) -> String {
+    let pauses = counted(count as u64, "single pause", "single pauses");
+    let faults = counted(count as u64, "fault", "faults");
+    let first = subjects.first().cloned().unwrap_or_default();
+    let subjects = list(subjects);
+    match gap {
+        Gap::PauseLeftOut => format!("{} left out {pauses}", limit(pairs)),
+        Gap::PauseMissed => format!("{pauses} could not be reached"),
+        Gap::FaultLeftOut => format!("{} left out {faults}", limit(pairs)),
+        Gap::FaultMissed => format!("{faults} could not be injected, or got no response"),
+        Gap::Procedure => format!("no pause is possible inside `{first}`"),
+        Gap::OverlappingJobs => format!("one worker ran two jobs at once, at `{first}`"),
+        Gap::DelayedJob => format!("a delayed job in {subjects} never ran"),
+        Gap::BackgroundStatement => format!(
+            "a statement on {subjects} was never paused, because the idle application repeats it"
+        ),
+        Gap::UncomparedValue => format!("Locklab could not compare {subjects}"),
+        Gap::AmbiguousRows => "too many new rows look alike to compare their ids".to_owned(),
+        Gap::LongReply => format!("the reply of {subjects} was too long to compare whole"),
+        Gap::UnseenResponses => {
+            "Locklab saw no response, so a 500 counts as a refusal (send requests to $APP_URL)"
+                .to_owned()
+        }
+        Gap::UnclearSuccess => format!(
+            "a redirect to {subjects} may be a success or a refusal (tell them apart with the operation's key `success`)"
+        ),
+        Gap::IdleBuyer => format!("the operation never did its work with BUYER={subjects}"),
+        Gap::KeyInUse => {
+            format!("Stripe's 409 for an idempotency key in use was not tried at {subjects}")
+        }
+        Gap::UnrepeatedWarning => format!("a warning ({subjects}) did not show again in a replay"),
+    }
+}
+
+/// What has ended the search of these pairs early.
+fn limit(pairs: &[&PairResult<'_>]) -> &'static str {
+    let any = |test: fn(&PairResult<'_>) -> bool| pairs.iter().any(|pair| test(pair));
+    if any(|pair| pair.progress.is_unfinished) {
+        "an interruption"
+    } else if any(|pair| pair.progress.is_out_of_time) {
+        "--time"
+    } else if any(|pair| pair.failures().next().is_some() || pair.findings.len() >= FINDINGS_MAX) {
+        "stopping after the findings"
+    } else {
+        "--budget"
+    }
+}
+
+/// The excuses of these pairs, by kind.
+pub(super) fn excuses(pairs: &[&PairResult<'_>]) -> Vec<Tally<Excuse>> {
+    let mut counts: BTreeMap<Excuse, usize> = BTreeMap::new();
+    for (excuse, count) in pairs.iter().flat_map(|pair| &pair.excuses) {
+        *counts.entry(*excuse).or_default() += count;
+    }
+    let tally = |(excuse, count): (Excuse, usize)| Tally {
+        id: excuse,
+        count,
+        text: format!("in {}, {excuse}", counted(count as u64, "schedule", "schedules")),
+    };
+    counts.into_iter().map(tally).collect()
+}
