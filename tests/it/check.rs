@@ -60,6 +60,7 @@ async fn a_mistake_outside_the_selected_trials_is_named() {
     let (code, report) = report(&flags, &handwritten("setnx_then_expire", LONG_TTL_MS)).await;
     let answer = report["answer"].as_str().unwrap();
     assert!(code == 0 && answer.contains("Outside --only, it has a mistake: `crash`"), "{answer}");
+    assert!(answer.starts_with("No mistakes in the selected trials"), "{answer}");
 }
 
 #[tokio::test]
@@ -96,16 +97,20 @@ async fn a_failure_shows_its_commands_timeline_and_fix() {
 #[tokio::test]
 async fn a_limit_sets_the_exit_code_only_if_required() {
     let worker = handwritten("correct", LONG_TTL_MS);
-    for (flag, code) in [("--only", 0), ("--require", 1)] {
+    for (flag, code, answer) in [
+        ("--only", 0, "No mistakes in "),
+        ("--require", 1, "The lock does not meet --require for `lost-reply`."),
+    ] {
         let output = run(&["--only=held", flag, "lost-reply"], &worker).await;
         let card = text(&output.stdout);
         assert_eq!(output.status.code(), Some(code), "{card}");
-        assert!(card.contains("orphaned"), "{card}");
+        assert!(card.starts_with(answer) && card.contains("orphaned"), "{card}");
     }
     let worker = handwritten("correct", 600_000);
     let output = run(&["--only=held", "--require=slow"], &worker).await;
     let card = text(&output.stdout);
     assert_eq!(output.status.code(), Some(2), "{card}");
+    assert!(card.starts_with("Inconclusive."), "{card}");
     assert!(card.contains("a TTL of 600 s is too long"), "{card}");
 }
 

@@ -123,7 +123,8 @@ async fn no_worker_survives_a_signal() {
         until("all workers are gone", async || survivors(&pids).is_empty()).await;
         if signal == Signal::SIGINT {
             assert_eq!(output.status.code(), Some(130));
-            assert!(text(&output.stdout).contains("interrupted"), "{}", text(&output.stdout));
+            let card = text(&output.stdout);
+            assert!(card.contains("interrupted") && !card.starts_with("No mistakes"), "{card}");
         }
     }
 }

@@ -85,11 +85,16 @@ impl ReportCard<'_> {
         let unknown =
             self.trials(|it, got| got == Verdict::NotMeasured && self.affects_exit_code(it, got));
         let schedules = counted(self.search.schedules(), "schedule", "schedules");
+        let found = self.search.findings.keys().filter(|trial| !self.outcomes.contains_key(trial));
+        let unselected: Vec<Trial> = found.copied().collect();
+        let selection = if unselected.is_empty() { "" } else { "the selected trials, in " };
+        let no_mistakes = format!("No mistakes in {selection}{schedules}{}.", self.gaps());
+        let required = format!("The lock does not meet --require for {}.", list(&unmet));
+        // The first sentence must agree with the exit code.
         let mut answer = match mistakes.len() as u64 {
-            0 if unknown.is_empty() => {
-                format!("No mistakes in {schedules}{}.{}", self.gaps(), self.weaknesses())
-            }
-            0 => format!("Inconclusive. No mistakes in {schedules}{}.", self.gaps()),
+            0 if !unmet.is_empty() => format!("{required} {no_mistakes}{}", self.weaknesses()),
+            0 if !unknown.is_empty() => format!("Inconclusive. {no_mistakes}"),
+            0 => format!("{no_mistakes}{}", self.weaknesses()),
             n => format!(
                 "{} Found {} in {schedules}: {}.{}",
                 self.harm(mistakes[0]),
@@ -101,9 +106,8 @@ impl ReportCard<'_> {
                 }
             ),
         };
-        let found = self.search.findings.keys().filter(|trial| !self.outcomes.contains_key(trial));
-        if let unselected @ [_, ..] = &found.copied().collect::<Vec<_>>()[..] {
-            answer += &format!(" Outside --only, it has a mistake: {}.", list(unselected));
+        if !unselected.is_empty() {
+            answer += &format!(" Outside --only, it has a mistake: {}.", list(&unselected));
         }
         if self.search.is_cut_short {
             answer += " The other trials were skipped, because they depend on this.";
@@ -111,10 +115,11 @@ impl ReportCard<'_> {
         if let warnings @ 1.. = self.warnings().len() as u64 {
             answer += &format!(" See {} below.", counted(warnings, "warning", "warnings"));
         }
-        for (label, trials) in [("Required, but not withstood", unmet), ("Not measured", unknown)] {
-            if !trials.is_empty() {
-                answer += &format!(" {label}: {}.", list(&trials));
-            }
+        if !mistakes.is_empty() && !unmet.is_empty() {
+            answer += &format!(" {required}");
+        }
+        if !unknown.is_empty() {
+            answer += &format!(" Not measured: {}.", list(&unknown));
         }
         answer
     }
