@@ -429,6 +429,12 @@ def presence_key() -> None:
     redis("DEL", f"alive:{TOKEN}")
 
 
+def many_long_keys() -> None:
+    write = "for i = 1, 20 do redis.call('SET', i .. string.rep('x', 200), ARGV[1]) end"
+    redis("EVAL", write, 0, TOKEN)
+    correct()
+
+
 def probes_deployment() -> None:
     for probe in [("CLUSTER", "SLOTS"), ("SENTINEL", "MASTERS")]:
         with contextlib.suppress(ReplyError):
@@ -483,6 +489,20 @@ def pings_while_subscribed() -> None:
     work()
     release()
     redis("PUBLISH", "c", "released")
+
+
+def waits_for_timestamp() -> None:
+    take = """local expiry = redis.call('GET', KEYS[1])
+        if expiry and tonumber(expiry) > tonumber(ARGV[1]) then return 0 end
+        redis.call('SET', KEYS[1], ARGV[2]) return 1"""
+    while True:
+        now = time.time_ns() // 1000
+        expiry = str(now + TTL_MS * 1000)
+        if redis("EVAL", take, 1, "stock", now, expiry) == "1":
+            break
+        time.sleep(0.1)
+    work()
+    release(expiry)
 
 
 def semaphore(permits: str) -> None:
@@ -687,6 +707,19 @@ def slow_limiter_without_ttl() -> None:
     if int(redis("INCR", "calls")) <= LIMIT:
         time.sleep(1.5)
         work()
+
+
+def limiter_with_many_commands() -> None:
+    global LIMIT, STREAM
+    LIMIT = 1
+    while True:
+        try:
+            for _ in range(7):
+                redis("GET", "settings")
+            return fixed_window()
+        except ConnectionRefusedError:
+            STREAM = None
+            time.sleep(0.2)
 
 
 def limiter_fails_open() -> None:

@@ -55,6 +55,24 @@ async fn the_first_line_says_what_was_not_seen() {
 
 #[tokio::test]
 #[ignore = "slow"]
+async fn exhaustive_the_first_line_names_each_gap() {
+    for (lock, ttl_ms, flags, gaps) in [
+        ("many_long_keys", LONG_TTL_MS, &["--only=held"][..], &["200 bytes", "only 16 of"][..]),
+        ("correct", LONG_TTL_MS, &["--only=crash", "--budget=6"], &["crash was not timed"]),
+        // The waiter takes over when the holder's lease ends by the clock.
+        ("waits_for_timestamp", 4_000, &["--only=held", "--ttl=4s"], &["an overlap after a wait"]),
+    ] {
+        let (code, report) = report(flags, &handwritten(lock, ttl_ms)).await;
+        assert_eq!(code, 0, "{report:#}");
+        for gap in gaps {
+            assert!(report["answer"].as_str().unwrap().contains(gap), "{gap}: {report:#}");
+            assert!(scope(&report)["gaps"].to_string().contains(gap), "{gap}: {report:#}");
+        }
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
 async fn a_mistake_outside_the_selected_trials_is_named() {
     let flags = ["--only=down", SHORT_PATIENCE];
     let (code, report) = report(&flags, &handwritten("setnx_then_expire", LONG_TTL_MS)).await;
@@ -84,7 +102,7 @@ async fn a_failure_shows_its_commands_timeline_and_fix() {
     assert!(card.starts_with(harm), "{card}");
     assert!(card.contains("`late-release`. FAIL: late-release A no longer had the lock"), "{card}");
     let page = fs::read_to_string(page).unwrap();
-    for part in ["Store a random token", "DEL stock", "two holders", "Not checked"] {
+    for part in ["Store a random token", "DEL stock", "two holders", "Bounds", "Not checked"] {
         assert!(card.contains(part) && page.contains(part), "{part}: {card}");
     }
     let (verdict, _) = page.split_once("</section>").unwrap();

@@ -116,3 +116,13 @@ async fn exhaustive_a_client_timeout_is_no_rejection() {
     let (code, report) = check("limiter_times_out").await;
     assert!(code == 2 && report.to_string().contains("raise the timeout"), "{report:#}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_what_was_not_seen_is_named() {
+    let (_, report) =
+        report(&["--rate=1/4s"], &handwritten("limiter_with_many_commands", WINDOW_MS)).await;
+    let gaps = scope(&report)["gaps"].to_string();
+    assert!(gaps.contains("its first 6 commands") && gaps.contains("fails open"), "{report:#}");
+    assert_eq!(scope(&report)["schedules_left_out"], 8, "{report:#}");
+}

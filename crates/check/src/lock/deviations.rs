@@ -31,6 +31,15 @@ const SETUP_COMMANDS_MAX: usize = 3;
 const OOM: &str = "OOM command not allowed when used memory > 'maxmemory'.";
 const READONLY: &str = "READONLY You can't write against a read only replica.";
 
+/// What no budget makes the search try, for the report.
+pub(crate) fn bounds() -> String {
+    format!(
+        "A schedule has at most {DEVIATIONS_MAX} switches and faults, and 2 Redis faults. None is \
+         placed after repetition {OCCURRENCES_MAX} of a command, after setup command \
+         {SETUP_COMMANDS_MAX}, at a later renewal, or at an unrelated command during the work"
+    )
+}
+
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Label {
     /// The process starts.

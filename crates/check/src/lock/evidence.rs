@@ -17,6 +17,8 @@ use locklab_report::{
 
 /// How many commands are listed per worker: half from its start, half from its end.
 const COMMANDS_MAX: usize = 8;
+/// How many events the timeline marks per worker.
+const MARKS_MAX: usize = 50;
 const LETTERS: [(char, &str); 9] = [
     ('S', "sets the key"),
     ('D', "deletes the key"),
@@ -132,7 +134,6 @@ pub(crate) fn timeline(
         let marks = worker.wrote.map(|at| (at, 'W')).into_iter().chain(notes).chain(changes);
         let marks = marks
             .filter(|(at, _)| *at <= ended)
-            .take(50)
             .map(|(at, letter)| Mark { at_ns: ns(at), letter })
             .collect();
         Lane { name: worker.name.to_string(), spans, marks }
@@ -150,6 +151,10 @@ pub(crate) fn timeline(
             .filter(|it| !it.spans.is_empty() || !it.marks.is_empty())
             .collect(),
     };
+    for lane in timeline.lanes.iter_mut().filter(|lane| lane.marks.len() > MARKS_MAX) {
+        lane.marks.truncate(MARKS_MAX);
+        timeline.title = format!("Timeline (up to {MARKS_MAX} events per worker)");
+    }
     // Drops the letters that do not occur.
     timeline.cut(until_ns);
     timeline

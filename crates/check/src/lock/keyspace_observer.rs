@@ -5,7 +5,12 @@
 //! Together they let a case decide when a lease ends, however slow the machine is. While a command
 //! runs, each lease has a TTL close to its real one again, because the command may read it.
 
-use std::{collections::BTreeMap, net::SocketAddr, ops::Range, sync::LazyLock};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    net::SocketAddr,
+    ops::Range,
+    sync::LazyLock,
+};
 
 use redis::{AsyncConnectionConfig, Script, aio::MultiplexedConnection};
 use tokio::time::{Duration, Instant};
@@ -28,6 +33,8 @@ const JITTER: i64 = 20;
 const STALL: f64 = 0.9;
 /// The range of TTLs that are pinned, as in `keyspace.lua`.
 pub(crate) const PINNED: Range<Duration> = Duration::from_millis(100)..Duration::from_secs(1_800);
+/// The length to which `keyspace.lua` cuts the names of keys.
+const NAME_MAX: usize = 200;
 
 type Row = (u8, Vec<u8>, String, String, Vec<u8>, i64, i64, i64);
 
@@ -82,6 +89,8 @@ pub(crate) struct Keyspace {
     pub is_watched: bool,
     /// Whether Locklab has stalled for so long that an unpinned lease may have expired.
     pub has_stalled: bool,
+    /// What could not be observed, for the report.
+    pub gaps: BTreeSet<&'static str>,
     /// When the first lease that is not pinned now expires.
     unpinned_until: Option<Instant>,
     is_pinned: bool,
@@ -109,6 +118,7 @@ impl Keyspace {
             has_whole_seconds: false,
             is_watched: false,
             has_stalled: false,
+            gaps: BTreeSet::new(),
             unpinned_until: None,
             is_pinned,
             lease,
@@ -177,6 +187,9 @@ impl Keyspace {
         let is_live = |key: &Key| key.expires_at.is_none_or(|at| at > now);
         let mut effects = Vec::new();
         for (db, name, kind, digest, content, left, expiry, pinned_expiry) in rows {
+            if name.len() >= NAME_MAX {
+                self.gaps.insert("keys were tracked by only the first 200 bytes of their names");
+            }
             let id = (db, name);
             let expiry = (expiry >= 0).then_some(expiry);
             // An unchanged key may have expired between being listed and the end of the script.

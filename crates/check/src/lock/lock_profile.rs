@@ -59,6 +59,8 @@ pub(crate) struct Profile {
     pub cost: Duration,
     /// What is suspicious, but no provable mistake.
     pub warnings: Vec<String>,
+    /// What this profile may lack.
+    pub gaps: Vec<&'static str>,
 }
 
 impl Profile {

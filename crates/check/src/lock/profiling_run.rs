@@ -65,7 +65,13 @@ pub(crate) async fn measure(
                 setup = profile;
                 tries = 0;
             }
-            Ok(profile) if tries == TRIES || worker.get(|it| profile.released_in_time(it)) => {
+            Ok(mut profile) if tries == TRIES || worker.get(|it| profile.released_in_time(it)) => {
+                if !worker.get(|it| profile.released_in_time(it)) {
+                    profile.gaps.push(
+                        "the worker outlasted its lease when it ran alone, so it may have skipped \
+                         its release (raise the TTL)",
+                    );
+                }
                 reject_clock_keys(args, &setup, &profile)?;
                 return Ok((with_all_permits(args, profile, progress).await?, version));
             }
@@ -106,7 +112,10 @@ pub(crate) async fn confirm_keys(context: &Context<'_>) -> Measured<()> {
         case.holder(Fault::None).await?;
         keys(&case).await
     };
-    let held = held.await.unwrap_or_default();
+    let Ok(held) = held.await else {
+        context.note_gap("the last run, which shows whether the key's name changes, had no result");
+        return Ok(());
+    };
     let is_unchanged = before.iter().any(|key| held.contains_key(key));
     match held.keys().find(|key| !stable_keys.contains(key)).filter(|_| !is_unchanged) {
         Some(new) => inconclusive(format!(
@@ -243,6 +252,7 @@ async fn profile_uncontended(case: &mut Case<'_>) -> Measured<Profile> {
         stable_keys: held.keys().filter(|_| is_stable).cloned().collect(),
         kinds: values.iter().map(|key| key.kind.clone()).collect(),
         warnings,
+        gaps: Vec::new(),
         expires: key_ttl.is_some(),
         needs_replica: case.profile.needs_replica,
         has_timestamps: !times.is_empty(),

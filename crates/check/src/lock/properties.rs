@@ -132,6 +132,12 @@ impl<'a> Record<'a> {
         }
     }
 
+    /// Whether a worker was forgiven for entering without a key.
+    pub(crate) fn has_expired_acquire(&self) -> bool {
+        let mut sections = self.workers.iter().filter_map(|it| self.section(it));
+        sections.any(|section| self.may_have_arrived_expired(&section))
+    }
+
     /// The tokens of a stale holder and its successor, if the stale one is higher.
     pub(crate) fn reversed_tokens(&self) -> Option<(u64, u64)> {
         let sections: Vec<_> = self.workers.iter().filter_map(|it| self.section(it)).collect();

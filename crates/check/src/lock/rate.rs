@@ -53,6 +53,7 @@ pub(crate) async fn check(
     replay(&context, &limiter, &mut results).await;
     if results.findings.is_empty() {
         let schedules = Schedule::further(commands);
+        results.left_out = Schedule::left_out(commands);
         let done = Cell::new(0);
         let runs = schedules.iter().map(async |&schedule| {
             let observed = run(&context, &limiter, schedule).await;
@@ -67,7 +68,7 @@ pub(crate) async fn check(
         }
     }
     report.servers.push(version);
-    report.answer = Some(results.answer(rate));
+    report.answer = Some(results.answer(&context, rate));
     report.parts = results.parts(&context, rate);
     Ok(report)
 }

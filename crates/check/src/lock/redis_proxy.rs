@@ -303,7 +303,11 @@ impl<'a> Relay<'a> {
                 it.violate(error.0);
                 Vec::new()
             });
-            effects.truncate(EFFECTS_MAX);
+            if effects.len() > EFFECTS_MAX {
+                effects.sort_by_key(|(key, _)| !it.named_keys.contains(key));
+                effects.truncate(EFFECTS_MAX);
+                keyspace.gaps.insert("only 16 of the keys that one command changed were judged");
+            }
             it.last_received = Instant::now();
             if is_error && !text.starts_with("NOSCRIPT") {
                 it.last_error = Some(text.clone());

@@ -1,6 +1,9 @@
 //! The report card: mistakes with their evidence, limits, and what was not checked.
 
-use std::{collections::BTreeMap, fmt::Display};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    fmt::Display,
+};
 
 use clap::ValueEnum;
 use serde_json::{Value, json};
@@ -9,9 +12,9 @@ use crate::{
     engine::{flags::seconds, redis_command::KeyId, text::shorten},
     lock::{
         args::CheckArgs,
-        deviations::Action,
+        deviations::{self, Action},
         evidence::{self, Outcome},
-        lock_profile::{Profile, TTL_MAX},
+        lock_profile::Profile,
         properties::Harm,
         search_results::SearchResults,
         trial::{Finding, Trial, Verdict},
@@ -20,6 +23,8 @@ use crate::{
 };
 use locklab_report::{Part, Picture, Report, counted};
 
+/// How many keys are named.
+const KEYS_MAX: usize = 4;
 const NOT_CHECKED: &str = "threads or requests that share a process, a second acquire in one \
      process, clock jumps, Cluster, Sentinel, multi-node Redlock, your database and its \
      transactions, your production settings";
@@ -45,6 +50,8 @@ pub(crate) struct ReportCard<'a> {
     pub profile: &'a Profile,
     pub search: &'a SearchResults,
     pub outcomes: BTreeMap<Trial, Outcome>,
+    /// What the runs did not see, or forgave.
+    pub gaps: BTreeSet<String>,
     /// Each case that was run again, with the reason.
     pub retries: Vec<(String, String)>,
 }
@@ -88,12 +95,13 @@ impl ReportCard<'_> {
         let found = self.search.findings.keys().filter(|trial| !self.outcomes.contains_key(trial));
         let unselected: Vec<Trial> = found.copied().collect();
         let selection = if unselected.is_empty() { "" } else { "the selected trials, in " };
-        let no_mistakes = format!("No mistakes in {selection}{schedules}{}.", self.gaps());
+        let no_mistakes =
+            format!("No mistakes in {selection}{schedules}{}.", but(&self.all_gaps()));
         let required = format!("The lock does not meet --require for {}.", list(&unmet));
         // The first sentence must agree with the exit code.
         let mut answer = match mistakes.len() as u64 {
             0 if !unmet.is_empty() => format!("{required} {no_mistakes}{}", self.weaknesses()),
-            0 if !unknown.is_empty() => format!("Inconclusive. {no_mistakes}"),
+            0 if !unknown.is_empty() => format!("Inconclusive. {no_mistakes}{}", self.weaknesses()),
             0 => format!("{no_mistakes}{}", self.weaknesses()),
             n => format!(
                 "{} Found {} in {schedules}: {}.{}",
@@ -142,8 +150,8 @@ impl ReportCard<'_> {
         }
     }
 
-    /// What the search did not see, to complete "No mistakes in 80 schedules".
-    fn gaps(&self) -> String {
+    /// The schedules that are missing from the count, and then the other gaps.
+    fn all_gaps(&self) -> Vec<String> {
         let mut gaps = Vec::new();
         if let count @ 1.. = self.search.over_budget.len() {
             gaps.push(format!("{count} more were left out (raise --budget)"));
@@ -151,6 +159,13 @@ impl ReportCard<'_> {
         if let count @ 1.. = self.search.missed() {
             gaps.push(format!("{count} more had no result"));
         }
+        gaps.extend(self.gaps());
+        gaps
+    }
+
+    /// What the search did not see, or forgave.
+    fn gaps(&self) -> Vec<String> {
+        let mut gaps = Vec::new();
         if self.search.timed_out_actions.contains(&Action::AwaitAcquireResult) {
             gaps.push(format!(
                 "a waiter was still waiting after {}, so what it does when it gives up was not \
@@ -169,13 +184,12 @@ impl ReportCard<'_> {
                 seconds(work_time)
             ));
         }
-        if self.args.holders > 1 && self.profile.ttl.is_some_and(|ttl| ttl > TTL_MAX) {
-            gaps.push(format!(
-                "holders of different ages were not tested (lower the TTL to {} or less)",
-                seconds(TTL_MAX)
-            ));
+        let unconfirmed = self.search.unreplayed.iter().chain(self.search.explained.keys());
+        for trial in unconfirmed.filter(|trial| !self.outcomes.contains_key(trial)) {
+            gaps.push(format!("a `{trial}` mistake outside --only did not replay"));
         }
-        if gaps.is_empty() { String::new() } else { format!(", but {}", gaps.join(", and ")) }
+        gaps.extend(self.gaps.iter().cloned());
+        gaps
     }
 
     /// The faults under which the lock lets too many workers write, and those without a result.
@@ -363,16 +377,18 @@ impl ReportCard<'_> {
             ("Acquire", acquire),
             ("Release", release),
             ("Schedules", self.coverage()),
+            ("Bounds", deviations::bounds()),
+            ("Gaps", self.gaps().join("; ")),
             ("Not checked", skipped + NOT_CHECKED),
         ];
-        let rows = rows.map(|(name, value)| vec![name.to_owned(), value]).to_vec();
         let mut part = Part::new("Scope");
-        part.table("The lock under test", &["property", "value"], rows);
+        part.table("The lock under test", &["property", "value"], scope_rows(rows));
         part.evidence.push(json!({
             "command": self.args.command_line(),
             "schedules": self.search.schedules(),
             "schedules_left_out": self.search.over_budget.len(),
             "schedules_without_result": self.search.missed(),
+            "gaps": self.gaps(),
             "jobs": self.args.jobs.for_cost(self.profile.cost),
             "worker_cpu_ms": self.profile.cost.as_millis() as u64,
             "retries": retries(&self.retries),
@@ -397,6 +413,17 @@ impl ReportCard<'_> {
     }
 }
 
+/// Completes "No mistakes in 80 schedules".
+pub(crate) fn but(gaps: &[String]) -> String {
+    if gaps.is_empty() { String::new() } else { format!(", but {}", gaps.join(", and ")) }
+}
+
+/// The properties that have a value.
+pub(crate) fn scope_rows<const N: usize>(rows: [(&str, String); N]) -> Vec<Vec<String>> {
+    let rows = rows.into_iter().filter(|(_, value)| !value.is_empty());
+    rows.map(|(name, value)| vec![name.to_owned(), value]).collect()
+}
+
 /// The part with the rows of [`evidence::log`] for a failed trial.
 pub(crate) fn failure_part(trial: impl Display, events: Vec<Vec<String>>) -> Part {
     let mut part = Part::new(format!("Failing schedule: {trial}"));
@@ -417,8 +444,9 @@ pub(crate) fn warnings_part(warnings: Vec<String>) -> Option<Part> {
 }
 
 pub(crate) fn key_names(keys: &[KeyId]) -> String {
-    let names = keys.iter().take(4).map(|(_, name)| shorten(&String::from_utf8_lossy(name), 40));
-    names.collect::<Vec<_>>().join(", ")
+    let names = keys.iter().map(|(_, name)| shorten(&String::from_utf8_lossy(name), 40));
+    let more = (keys.len() > KEYS_MAX).then(|| format!("and {} more", keys.len() - KEYS_MAX));
+    names.take(KEYS_MAX).chain(more).collect::<Vec<_>>().join(", ")
 }
 
 pub(crate) fn retries(retries: &[(String, String)]) -> Value {

@@ -117,6 +117,7 @@ async fn check(
         profile: &profile,
         search: results,
         outcomes,
+        gaps: context.gaps.take(),
         retries: context.retries.take(),
     };
     report.servers.push(version);

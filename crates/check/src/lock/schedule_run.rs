@@ -77,10 +77,23 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
     let is_clean = is_clean && !workers.iter().any(has_timed_out);
     let has_renewal =
         |it: &History| it.steps_in(Phase::Work).any(|step| case.profile.is_renewal(step));
+    let violation = match record.violation() {
+        Err(_) if is_timed => {
+            case.context.note_gap(
+                "an overlap after a wait was not counted, because a lease may have expired by then",
+            );
+            None
+        }
+        judged => judged?,
+    };
+    if violation.is_none() && record.has_expired_acquire() {
+        case.context.note_gap(
+            "a worker that entered without a key was not counted, because its lease may have \
+             expired on arrival",
+        );
+    }
     let mut run = Run {
-        violation: record
-            .violation()
-            .or_else(|doubt| if is_timed { Ok(None) } else { Err(doubt) })?,
+        violation,
         steps: trace.steps.len(),
         faults: plan.faults(),
         exercised_trial: match plan.trial {
@@ -107,7 +120,11 @@ async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured
             progress_probe::after_release(case, &survivors, free).await
         } else if is_clean {
             // A holder that was kept waiting past its TTL need not release.
-            progress_probe::after_release(case, &survivors, free).await.or(Ok(Progress::Free))
+            let progress = progress_probe::after_release(case, &survivors, free).await;
+            if progress.is_err() {
+                case.context.note_gap("the release after a long wait could not be judged");
+            }
+            progress.or(Ok(Progress::Free))
         } else {
             progress_probe::after_expiry(case, &survivors, free).await
         };

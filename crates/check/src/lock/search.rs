@@ -123,10 +123,9 @@ impl<'a> Search<'a> {
                 Trial::Race => needs_tokens && self.context.profile.has_token,
                 _ => false,
             };
-            let Context { args, profile, .. } = self.context;
-            let applies =
-                candidate.item.timing.is_none_or(|it| timed_run::applies(it, args, profile));
-            if applies && (is_needed || selected.contains(&candidate.item.trial)) {
+            if (is_needed || selected.contains(&candidate.item.trial))
+                && candidate.item.timing.is_none_or(|it| timed_run::applies(it, self.context))
+            {
                 self.frontier.add(candidate);
             }
         }

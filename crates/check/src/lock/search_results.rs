@@ -193,8 +193,9 @@ impl SearchResults {
             });
         }
         let schedules = counted(coverage.ran, "schedule", "schedules");
+        let is_left_out = self.over_budget.iter().any(|(it, _)| *it == trial);
         let detail = match trial {
-            Trial::EarlyRelease if coverage.ran == 0 => {
+            Trial::EarlyRelease if coverage.ran == 0 && missed.is_none() && !is_left_out => {
                 "it sends no lock command between the read and the write".to_owned()
             }
             Trial::Crash => format!("{schedules}; {}", self.recovery()),

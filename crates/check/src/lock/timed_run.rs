@@ -14,13 +14,12 @@ use crate::{
     },
     lock::{
         advice::DEADLINE_PER_PERMIT,
-        args::CheckArgs,
         deviations::Timing,
         lock_profile::{Profile, TTL_MAX},
         properties::{Harm, Violation},
         schedule_result::Run,
         trial::Trial,
-        trial_run::Case,
+        trial_run::{Case, Context},
         worker::{Attempt, Worker},
         worker_history::{Fault, History, Phase, Step},
     },
@@ -35,16 +34,34 @@ const ROUNDS_MAX: u32 = 12;
 const TOO_SLOW: &str = "the workers started too slowly for this TTL. Use a longer one";
 
 /// Whether a timed schedule can show anything about this lock, in a time that is worth waiting.
-pub(crate) fn applies(timing: Timing, args: &CheckArgs, profile: &Profile) -> bool {
+/// Notes a gap if only the TTL stands in the way.
+pub(crate) fn applies(timing: Timing, context: &Context<'_>) -> bool {
+    let Context { args, profile, .. } = context;
     let is_semaphore = args.holders > 1;
     // Other schedules see a contender prolong the one lease of a lock.
     let limit = if is_semaphore { TTL_MAX } else { args.patience };
     let is_relevant = match timing {
         Timing::Traffic => true,
         Timing::OldestReleases | Timing::OldestCrashes => is_semaphore,
-        Timing::LongWait => profile.has_timestamps && profile.lease.is_some(),
+        Timing::LongWait => profile.has_timestamps,
     };
-    is_relevant && !args.once && profile.ttl.is_some_and(|ttl| ttl <= limit)
+    if !is_relevant || args.once {
+        return false;
+    }
+    let untested = match timing {
+        Timing::Traffic => "the recovery from a crash was not timed",
+        Timing::OldestReleases | Timing::OldestCrashes => {
+            "holders of different ages were not tested"
+        }
+        Timing::LongWait => "the lease of a worker that had waited was not timed",
+    };
+    let remedy = match profile.ttl {
+        Some(ttl) if ttl > limit => format!("lower the TTL to {} or less", seconds(limit)),
+        Some(_) if timing != Timing::LongWait || profile.lease.is_some() => return true,
+        _ => "pass --ttl".to_owned(),
+    };
+    context.note_gap(format!("{untested} ({remedy})"));
+    false
 }
 
 pub(crate) async fn run(case: &mut Case<'_>, timing: Timing) -> Measured<Run> {
@@ -117,7 +134,10 @@ async fn long_wait(case: &mut Case<'_>, lease: Duration, period: Duration) -> Me
     }
     waiter.within(period.mul_f64(0.4), |it| it.entered.is_some() || it.has_ended()).await?;
     if waiter.get(|it| it.entered.is_none()) {
-        // It does not wait for that long.
+        // Unless it has given up, it may get the lock later.
+        if !waiter.get(History::has_ended) {
+            case.context.note_gap("a waiter got the lock too late to have its lease timed");
+        }
         return Ok(Run::default());
     }
     time::sleep_until(began + period.mul_f64(1.05)).await;

@@ -1,7 +1,7 @@
 //! One run of a schedule or a limit trial: an embedded Redis, and the workers that compete for the
 //! lock in it.
 
-use std::{cell::RefCell, fmt::Display, rc::Rc, sync::Arc};
+use std::{cell::RefCell, collections::BTreeSet, fmt::Display, rc::Rc, sync::Arc};
 
 use nix::sys::signal::Signal;
 use tokio::{
@@ -75,6 +75,8 @@ pub(crate) struct Context<'a> {
     pub progress: &'a dyn Fn(String),
     /// The trial of each case that was run again, with the reason.
     pub retries: RefCell<Vec<(String, String)>>,
+    /// What the check did not see, or forgave. Each completes "No mistakes, but …".
+    pub gaps: RefCell<BTreeSet<String>>,
     jobs: Semaphore,
     /// One permit per core. Starting all interpreters at once would starve the workers that
     /// already hold a lease.
@@ -97,11 +99,16 @@ impl<'a> Context<'a> {
             profile,
             progress,
             retries: RefCell::default(),
+            gaps: RefCell::new(profile.gaps.iter().map(|it| (*it).to_owned()).collect()),
             jobs: Semaphore::new(args.jobs.for_cost(profile.cost).into()),
             cores: Semaphore::new(parallelism::cores()),
             boots: Arc::new(Semaphore::new(parallelism::cores())),
             idle_servers: RefCell::default(),
         }
+    }
+
+    pub(crate) fn note_gap(&self, gap: impl Into<String>) {
+        self.gaps.borrow_mut().insert(gap.into());
     }
 
     /// Runs a case as one of the `--jobs`, and again if it has no result. The report lists each
@@ -145,7 +152,7 @@ pub(crate) struct Case<'a> {
     pub staggers_boots: bool,
     /// The workers that hold all but one of a semaphore's permits.
     permit_holders: Vec<Rc<Worker>>,
-    context: &'a Context<'a>,
+    pub context: &'a Context<'a>,
     is_pinned: bool,
     place: RedisSpec,
     core: Option<SemaphorePermit<'a>>,
@@ -188,7 +195,9 @@ impl<'a> Case<'a> {
         self.workers.iter().for_each(|worker| worker.disconnect());
         self.workers.clear();
         self.permit_holders.clear();
-        if self.keyspace.lock().await.reset().await.is_ok() {
+        let mut keyspace = self.keyspace.lock().await;
+        keyspace.gaps.iter().for_each(|gap| self.context.note_gap(*gap));
+        if keyspace.reset().await.is_ok() {
             self.context.idle_servers.borrow_mut().push((self.place, self.redis));
         }
     }

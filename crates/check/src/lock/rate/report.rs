@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::json;
 use tokio::time::{Duration, Instant};
 
-use super::schedules::{Mistake, Observation, RateTrial, Schedule};
+use super::schedules::{Mistake, Observation, PAUSES_MAX, RateTrial, Schedule};
 use crate::{
     engine::{flags::seconds, inconclusive::Measured},
     lock::{
@@ -29,7 +29,8 @@ const TRIALS: [(RateTrial, &str); 5] = [
 const EVENTS_MAX: usize = 30;
 
 const NOT_CHECKED: &str = "calls that share a process, several keys or costs per call, clocks that \
-    differ between hosts, loss of data in Redis, Cluster, your production settings";
+    differ between hosts, the rate while a call pauses for a window, loss of data in Redis, Cluster, \
+    your production settings";
 
 #[derive(Default)]
 pub(super) struct Results {
@@ -38,6 +39,8 @@ pub(super) struct Results {
     pub findings: BTreeMap<RateTrial, Mistake>,
     /// The trials whose mistakes were replayed, with or without success.
     pub replayed: BTreeSet<RateTrial>,
+    /// How many schedules at the later commands of a call did not run.
+    pub left_out: usize,
 }
 
 impl Results {
@@ -148,7 +151,15 @@ impl Results {
         warnings
     }
 
-    pub fn answer(&self, rate: Rate) -> String {
+    /// What the schedules did not see, or forgave.
+    fn gaps(&self, context: &Context<'_>) -> Vec<String> {
+        let left_out = (self.left_out > 0)
+            .then(|| format!("a call was interrupted only after its first {PAUSES_MAX} commands"));
+        left_out.into_iter().chain(context.gaps.borrow().iter().cloned()).collect()
+    }
+
+    pub fn answer(&self, context: &Context<'_>, rate: Rate) -> String {
+        let gaps = report_card::but(&self.gaps(context));
         let list = |verdict| {
             let trials = self.trials().into_iter().filter(|(.., got)| got.verdict == verdict);
             trials.map(|(trial, ..)| format!("`{trial}`")).collect::<Vec<_>>()
@@ -167,16 +178,12 @@ impl Results {
                 mistakes.join(", ")
             ),
             (None, Some((burst, peak))) if unknown.is_empty() => format!(
-                "No mistakes in {schedules}. With a limit of {rate}, it admitted a burst of \
+                "No mistakes in {schedules}{gaps}. With a limit of {rate}, it admitted a burst of \
                  {burst} at once, and up to {peak} within {}.",
                 seconds(rate.window)
             ),
-            (None, _) => format!("Inconclusive. No mistakes in {schedules}."),
+            (None, _) => format!("Inconclusive. No mistakes in {schedules}{gaps}."),
         };
-        if self.findings.is_empty() && self.observed().any(|(_, run)| run.has_missed_edge) {
-            answer += " The workers started too slowly for a burst at the end of a window, which may \
-                 admit more.";
-        }
         if self.is_cut_short() {
             answer += " The other trials were skipped, because they depend on this.";
         }
@@ -229,16 +236,18 @@ impl Results {
             ("Key", report_card::key_names(&profile.keys)),
             ("Limit", rate.to_string()),
             ("First call", commands.collect::<Vec<_>>().join(", ")),
+            ("Gaps", self.gaps(context).join("; ")),
             ("Not checked", NOT_CHECKED.to_owned()),
         ];
-        let rows = rows.map(|(name, value)| vec![name.to_owned(), value]).to_vec();
+        let rows = report_card::scope_rows(rows);
         let mut part = Part::new("Scope");
         part.table("The rate limiter under test", &["property", "value"], rows);
         let (burst, peak) = self.bursts().unzip();
         part.evidence.push(json!({
             "command": context.args.command_line(),
             "schedules": self.observed().count(),
-            "schedules_left_out": 0,
+            "schedules_left_out": self.left_out,
+            "gaps": self.gaps(context),
             "schedules_without_result": self.missed(|_| true).len(),
             "burst": burst,
             "most_per_window": peak,

@@ -23,7 +23,7 @@ use crate::{
 use locklab_report::counted;
 
 /// Later commands of a call are not paused at.
-const PAUSES_MAX: usize = 6;
+pub(super) const PAUSES_MAX: usize = 6;
 /// After so many windows, every correct limiter admits a call again. One that weighs the previous
 /// window needs two.
 const RECOVERY_MAX: f64 = 2.5;
@@ -98,8 +98,6 @@ pub(super) struct Observation {
     pub admitted: usize,
     /// The most calls that were admitted within the length of one window.
     pub peak: usize,
-    /// Whether a burst came too late to show what the end of a window admits.
-    pub has_missed_edge: bool,
     /// How long after the limit was used up a call was admitted again.
     pub recovered_after: Option<Duration>,
 }
@@ -121,6 +119,11 @@ impl Schedule {
         // Last, because it keeps all others from their bursts for more than a window.
         schedules.push(Self::Edge);
         schedules
+    }
+
+    /// How many schedules [`Self::further`] leaves out: four at each of two points per command.
+    pub fn left_out(commands: usize) -> usize {
+        commands.saturating_sub(PAUSES_MAX + 1) * 2 * 4
     }
 
     pub fn trial(self) -> RateTrial {
@@ -167,6 +170,10 @@ impl Run<'_> {
 
     fn windows(&self, count: f64) -> Duration {
         self.rate.window.mul_f64(count)
+    }
+
+    fn note_gap(&self, gap: impl Into<String>) {
+        self.calls.case.context.note_gap(gap);
     }
 
     /// About how long it takes to start this many workers.
@@ -269,14 +276,18 @@ impl Run<'_> {
         let aligned = Instant::now();
         self.calls.burst(1, aligned).await?;
         let count = self.limit() + 1;
-        let mut has_missed_edge = false;
         for at in [aligned + self.windows(0.75), Instant::now() + self.windows(1.02)] {
             time::sleep_until(at - self.boot_time(count)).await;
             let calls = self.calls.burst(count, at).await?;
             let last = calls.iter().filter_map(|call| call.admitted()).max();
-            has_missed_edge |= last.is_some_and(|last| last > at + self.windows(0.25));
+            if last.is_some_and(|last| last > at + self.windows(0.25)) {
+                self.note_gap(
+                    "the workers started too slowly for a burst at the end of a window, which may \
+                     admit more",
+                );
+            }
         }
-        Ok(Observation { has_missed_edge, ..Observation::default() })
+        Ok(Observation::default())
     }
 
     async fn overload(&mut self) -> Measured<Observation> {
@@ -326,7 +337,12 @@ impl Run<'_> {
 
     async fn outage(&mut self) -> Measured<Observation> {
         let worker = self.calls.case.worker(Fault::Down).await?;
-        worker.within(OUTAGE, |it| it.called_read.is_some() || it.exited.is_some()).await?;
+        if !worker.within(OUTAGE, |it| it.called_read.is_some() || it.exited.is_some()).await? {
+            self.note_gap(format!(
+                "a call still waited for Redis after {}, so whether it fails open was not seen",
+                seconds(OUTAGE)
+            ));
+        }
         let warning = "It fails open: while Redis is down, every call is admitted. If the limit \
              protects money or a login, reject those calls instead.";
         Ok(Observation {
@@ -502,18 +518,29 @@ impl Run<'_> {
                 "the workers started too slowly to exceed the rate. Use a longer window",
             );
         }
+        if self.rate.bursts(&decisions, Clock::default()).iter().any(|it| it.admitted > it.allowed)
+        {
+            self.note_gap(
+                "calls above the rate were not counted, because its clock counts whole seconds or \
+                 is read by the clients",
+            );
+        }
         // The end of a window, or a refill, may have hidden a mistake.
         let is_one_burst = |it: &&Burst| it.span < self.windows(0.5).as_secs_f64();
         let is_doubtful = match schedule {
             Schedule::Burst => observed.admitted > self.limit(),
             Schedule::Idle | Schedule::Together(_) | Schedule::Overtaken(_) => {
-                !self.is_repeated
-                    && bursts.iter().filter(is_one_burst).any(|it| it.admitted > it.refilled)
+                bursts.iter().filter(is_one_burst).any(|it| it.admitted > it.refilled)
             }
             _ => false,
         };
         if is_doubtful {
-            return inconclusive(TOO_SLOW);
+            if schedule == Schedule::Burst || !self.is_repeated {
+                return inconclusive(TOO_SLOW);
+            }
+            self.note_gap(
+                "a burst above the limit was not counted, because a window may have ended in it",
+            );
         }
         observed.warning = observed.warning.or(self.timestamp_members().await?);
         Ok(observed)
