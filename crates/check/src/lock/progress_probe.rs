@@ -27,9 +27,13 @@ const REPAIRS_MAX: usize = 3;
 const RUN_ONCE_HINT: &str = "If this guard must let a job run only once, keeping the key is right: \
     check it with --once, or with --rate if it limits calls. If it is a lock, release it before exiting.";
 
-/// The contents of Redis from which a worker has acquired the lock. They need no second probe.
+/// Each key with its digest.
+type Contents = Vec<(KeyId, String)>;
+
+/// The contents of Redis from which so many workers have acquired the lock. They need no second
+/// probe.
 #[derive(Default)]
-pub(crate) struct FreeStates(RefCell<BTreeSet<Vec<(KeyId, String)>>>);
+pub(crate) struct FreeStates(RefCell<BTreeSet<(Contents, usize)>>);
 
 pub(crate) enum Progress {
     Free,
@@ -187,7 +191,7 @@ async fn probe(
         keyspace.observe(Instant::now()).await?;
         keyspace.keys.iter().map(|(id, key)| (id.clone(), key.digest.clone())).collect()
     };
-    if state.is_empty() || free.0.borrow().contains(&state) {
+    if state.is_empty() || free.0.borrow().contains(&(state.clone(), permits)) {
         return Ok(Ok(()));
     }
     let existing: Vec<KeyId> = state.iter().map(|(id, _)| id.clone()).collect();
@@ -216,6 +220,6 @@ async fn probe(
         }
         entered.push(contender);
     }
-    free.0.borrow_mut().insert(state);
+    free.0.borrow_mut().insert((state, permits));
     Ok(Ok(()))
 }
