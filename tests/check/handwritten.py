@@ -402,6 +402,57 @@ def reads_clock_before_waiting() -> None:
     redis("ZREM", "stock", TOKEN)
 
 
+def heartbeat(renewal: str, permits: str = "2") -> None:
+    """A sorted set of deadlines. Only the renewals `adds` and `checks_first` are wrong."""
+    clock = """local time = redis.call('TIME')
+        local now = time[1] * 1000 + math.floor(time[2] / 1000) """
+    add = f"""local added = redis.call('ZADD', KEYS[1], %s now + {TTL_MS}, ARGV[1])
+        redis.call('PEXPIRE', KEYS[1], {TTL_MS}) """
+    take = f"""redis.call('ZREMRANGEBYSCORE', KEYS[1], '-inf', now)
+        if not redis.call('ZSCORE', KEYS[1], ARGV[1])
+            and redis.call('ZCARD', KEYS[1]) >= {permits} then return 0 end {add % ""} return 1"""
+
+    def run(script: str) -> str | None:
+        return redis("EVAL", clock + script, 1, "stock", TOKEN)
+
+    def renew() -> None:
+        if renewal == "reacquires":
+            run(take)
+        elif renewal != "checks_first" or redis("ZSCORE", "stock", TOKEN):
+            added = run(add % ("'XX'," if renewal == "xx" else "") + "return added")
+            if renewal == "undoes" and added == "1":
+                redis("ZREM", "stock", TOKEN)
+
+    if run(take) == "1":
+        work(renew)
+        redis("ZREM", "stock", TOKEN)
+
+
+def heartbeat_sets_field() -> None:
+    add = f"""redis.call('HSET', KEYS[1], ARGV[1], ARGV[2])
+        return redis.call('PEXPIRE', KEYS[1], {TTL_MS})"""
+    take = f"if redis.call('HLEN', KEYS[1]) >= 2 then return 0 end {add}"
+    if redis("EVAL", take, 1, "stock", TOKEN, time.time()) == "1":
+        work(lambda: redis("EVAL", add, 1, "stock", TOKEN, time.time()))
+        redis("HDEL", "stock", TOKEN)
+
+
+def heartbeat_sets_own_key() -> None:
+    take = """if #redis.call('KEYS', 'permit:*') >= 2 then return 0 end
+        redis.call('SET', KEYS[1], 1, 'PX', ARGV[1]) return 1"""
+    key = f"permit:{TOKEN}"
+    if redis("EVAL", take, 1, key, TTL_MS) == "1":
+        work(lambda: redis("SET", key, 1, "PX", TTL_MS))
+        redis("DEL", key)
+
+
+def heartbeat_sets_slot() -> None:
+    for key in ("slot:0", "slot:1"):
+        if redis("SET", key, TOKEN, "NX", "PX", TTL_MS) == "OK":
+            work(lambda key=key: redis("SET", key, TOKEN, "PX", TTL_MS))
+            return release(key=key)
+
+
 # Suspicious, but without a provable mistake.
 
 

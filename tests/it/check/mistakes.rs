@@ -105,6 +105,33 @@ planted_in_semaphores! {
     exhaustive_reads_clock_before_waiting: "handover", "Read the clock again for each try";
 }
 
+/// The search expires the lease just before a renewal, and gives every permit to another worker.
+macro_rules! heartbeats {
+    ($($test:ident: $lock:literal, $holders:literal, $verdict:literal, $detail:literal;)*) => {$(
+        #[tokio::test]
+        #[ignore = "slow"]
+        async fn $test() {
+            let flags = ["--holders", $holders, "--only=late-renewal", SHORT_PATIENCE];
+            let (_, report) = report(&flags, &handwritten($lock, LONG_TTL_MS)).await;
+            let result = &by_trial(&report)["late-renewal"];
+            assert_eq!(result["verdict"], $verdict, "{report:#}");
+            assert!(result["detail"].as_str().unwrap().contains($detail), "{report:#}");
+        }
+    )*};
+}
+
+heartbeats! {
+    exhaustive_a_heartbeat_adds_a_permit: "heartbeat adds", "2", "fail", "its permit again";
+    exhaustive_a_heartbeat_adds_a_lock: "heartbeat adds 1", "1", "fail", "its lease again";
+    exhaustive_a_heartbeat_checks_first: "heartbeat checks_first", "2", "fail", "its permit again";
+    exhaustive_a_heartbeat_sets_a_field: "heartbeat_sets_field", "2", "fail", "its permit again";
+    exhaustive_a_heartbeat_sets_a_key: "heartbeat_sets_own_key", "2", "fail", "its permit again";
+    exhaustive_a_heartbeat_sets_a_slot: "heartbeat_sets_slot", "2", "fail", "its SET overwrote";
+    exhaustive_a_heartbeat_with_xx_passes: "heartbeat xx", "2", "pass", "schedules";
+    exhaustive_a_heartbeat_that_undoes_passes: "heartbeat undoes", "2", "pass", "schedules";
+    exhaustive_a_heartbeat_that_reacquires_passes: "heartbeat reacquires", "2", "pass", "schedules";
+}
+
 /// Only real time ends this lease.
 #[tokio::test]
 #[ignore = "slow"]

@@ -1,7 +1,7 @@
 -- Lists the keys of all databases, and optionally pins or expires their leases.
 -- ARGV: "look", "pin" or "expire". Returns the time in ms and, per key: database, name, type,
 -- digest, the start of its content, PTTL before the action, and its expiry time before and after
--- the action (-1: none). Returns nil if there are too many keys.
+-- the action (-1: none), and its entries. Returns nil if there are too many keys.
 local action, HOUR, keys = ARGV[1], 3600000, {}
 
 local function now()
@@ -47,6 +47,21 @@ local function content(key, kind)
   return table.concat(items, ' ')
 end
 
+-- The parts of a key that can each be one holder's. The value of a hash field or a string may be
+-- the token or the deadline, so those count both with and without it.
+local function entries(key, kind, digest)
+  local items = {}
+  if kind == 'string' then items = {'', digest}
+  elseif kind == 'zset' then items = redis.call('ZRANGE', key, 0, -1)
+  elseif kind == 'list' then items = redis.call('LRANGE', key, 0, -1)
+  elseif kind == 'set' then items = redis.call('SMEMBERS', key)
+  elseif kind == 'hash' then
+    items = redis.call('HGETALL', key)
+    for i = 2, #items, 2 do items[i] = items[i - 1] .. ' ' .. items[i] end
+  end
+  return items
+end
+
 for db = 0, 15 do
   redis.call('SELECT', db)
   if #keys + redis.call('DBSIZE') > 1000 then return nil end
@@ -69,9 +84,11 @@ for db = 0, 15 do
       local text = content(key, kind)
       -- The dump of a hash includes the expiry times of its fields.
       local digest = redis.sha1hex(kind == 'hash' and text or dump)
+      local items = entries(key, kind, digest)
       if #fields > 0 then kind = 'hash with field TTLs' end
       local after = expiry(key, redis.call('TYPE', key).ok)
-      keys[#keys + 1] = {db, key:sub(1, 200), kind, digest, text:sub(1, 400), left, before, after}
+      keys[#keys + 1] =
+        {db, key:sub(1, 200), kind, digest, text:sub(1, 400), left, before, after, items}
     end
   end
 end

@@ -7,6 +7,7 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    hash::{DefaultHasher, Hash, Hasher},
     net::SocketAddr,
     ops::Range,
     sync::LazyLock,
@@ -35,8 +36,13 @@ const STALL: f64 = 0.9;
 pub(crate) const PINNED: Range<Duration> = Duration::from_millis(100)..Duration::from_secs(1_800);
 /// The length to which `keyspace.lua` cuts the names of keys.
 const NAME_MAX: usize = 200;
+/// How many entries of a key are tracked.
+const ENTRIES_MAX: usize = 256;
 
-type Row = (u8, Vec<u8>, String, String, Vec<u8>, i64, i64, i64);
+type Row = (u8, Vec<u8>, String, String, Vec<u8>, i64, i64, i64, Vec<Vec<u8>>);
+
+/// The hash of a member, field or value of a key. In a semaphore, it is one holder's permit.
+pub(crate) type Entry = u64;
 
 #[derive(Debug, Clone)]
 pub(crate) struct Key {
@@ -50,6 +56,23 @@ pub(crate) struct Key {
     ttl_set_at: Instant,
     /// By the clock of Redis, in ms.
     expires_at: Option<i64>,
+    entries: BTreeSet<Entry>,
+}
+
+/// What a command did.
+#[derive(Debug, Clone, Default)]
+pub(crate) struct Changes {
+    pub effects: Vec<(KeyId, Effect)>,
+    pub added: Vec<(KeyId, Vec<Entry>)>,
+    pub removed: Vec<(KeyId, Vec<Entry>)>,
+}
+
+impl Changes {
+    fn compare(&mut self, id: &KeyId, old: &BTreeSet<Entry>, new: &BTreeSet<Entry>) {
+        for (list, entries) in [(&mut self.added, new - old), (&mut self.removed, old - new)] {
+            list.extend((!entries.is_empty()).then(|| (id.clone(), Vec::from_iter(entries))));
+        }
+    }
 }
 
 /// What a command did to a key.
@@ -153,7 +176,7 @@ impl Keyspace {
     }
 
     /// Takes a snapshot, and returns the effects of the command that was sent at `sent`.
-    pub(crate) async fn observe(&mut self, sent: Instant) -> Measured<Vec<(KeyId, Effect)>> {
+    pub(crate) async fn observe(&mut self, sent: Instant) -> Measured<Changes> {
         let effects = self.snapshot(if self.is_pinned { "pin" } else { "look" }, sent).await;
         self.has_stalled |= self.unpinned_until.take().is_some_and(|until| until <= Instant::now())
             || self.is_pinned && sent.elapsed() >= self.lease.mul_f64(STALL);
@@ -176,7 +199,7 @@ impl Keyspace {
         Ok(())
     }
 
-    async fn snapshot(&mut self, action: &str, sent: Instant) -> Measured<Vec<(KeyId, Effect)>> {
+    async fn snapshot(&mut self, action: &str, sent: Instant) -> Measured<Changes> {
         let mut call = SNAPSHOT.prepare_invoke();
         call.arg(action);
         let snapshot: Option<(i64, Vec<Row>)> = call.invoke_async(&mut self.connection).await?;
@@ -185,8 +208,8 @@ impl Keyspace {
         };
         let mut before = std::mem::take(&mut self.keys);
         let is_live = |key: &Key| key.expires_at.is_none_or(|at| at > now);
-        let mut effects = Vec::new();
-        for (db, name, kind, digest, content, left, expiry, pinned_expiry) in rows {
+        let mut changes = Changes::default();
+        for (db, name, kind, digest, content, left, expiry, pinned_expiry, items) in rows {
             if name.len() >= NAME_MAX {
                 self.gaps.insert("keys were tracked by only the first 200 bytes of their names");
             }
@@ -204,6 +227,11 @@ impl Keyspace {
                 Some(old) if old.digest != digest => Some(Effect::Overwritten),
                 Some(_) => ttl_effect,
             };
+            if items.len() > ENTRIES_MAX {
+                self.gaps.insert("only some entries of a large key were tracked");
+            }
+            let entries = items.iter().take(ENTRIES_MAX).map(|item| entry(&id, item)).collect();
+            changes.compare(&id, old.as_ref().map_or(&BTreeSet::new(), |it| &it.entries), &entries);
             let (mut ttl, mut ttl_set_at) =
                 old.map_or((None, sent), |old| (old.ttl, old.ttl_set_at));
             if ttl_effect.is_some() {
@@ -211,18 +239,27 @@ impl Keyspace {
                 ttl = u64::try_from(left).ok().map(|left| requested_ttl(left, sent.elapsed()));
                 self.last_ttl = ttl.or(self.last_ttl);
             }
-            effects.extend(effect.map(|effect| (id.clone(), effect)));
+            changes.effects.extend(effect.map(|effect| (id.clone(), effect)));
             let expires_at = (pinned_expiry >= 0).then_some(pinned_expiry);
             let content = String::from_utf8_lossy(&content).into_owned();
             self.has_timestamps |= timestamps::may_contain(&content);
             self.has_whole_seconds |=
                 timestamps::find(&content).iter().any(|it| it.has_second_resolution);
-            self.keys.insert(id, Key { kind, digest, content, ttl, ttl_set_at, expires_at });
+            self.keys
+                .insert(id, Key { kind, digest, content, ttl, ttl_set_at, expires_at, entries });
         }
-        let deleted = before.into_iter().filter(|(_, key)| is_live(key));
-        effects.extend(deleted.map(|(id, _)| (id, Effect::Deleted)));
-        Ok(effects)
+        for (id, key) in before.into_iter().filter(|(_, key)| is_live(key)) {
+            changes.compare(&id, &key.entries, &BTreeSet::new());
+            changes.effects.push((id, Effect::Deleted));
+        }
+        Ok(changes)
     }
+}
+
+fn entry(key: &KeyId, item: &[u8]) -> Entry {
+    let mut hasher = DefaultHasher::new();
+    (key, item).hash(&mut hasher);
+    hasher.finish()
 }
 
 /// The roundest TTL that has `left` ms remaining after at most `elapsed`.

@@ -9,7 +9,7 @@ use crate::{
         redis_command::KeyId,
     },
     lock::{
-        keyspace_observer::Effect,
+        keyspace_observer::{Effect, Entry},
         worker_history::{History, Phase, Step},
     },
 };
@@ -118,7 +118,33 @@ impl Profile {
 
     /// Whether a step in the critical section kept the lock, and changed it.
     pub(crate) fn is_renewal(&self, step: &Step) -> bool {
-        step.effect(&self.keys).is_some_and(|effect| effect != Effect::Deleted)
+        let change = step.effects().iter().find(|(key, _)| self.may_be_lock_key(key));
+        change.is_some_and(|(_, effect)| *effect != Effect::Deleted)
+    }
+
+    /// If each holder has a key of its own, `keys` has only that of the profiling run.
+    fn may_be_lock_key(&self, key: &KeyId) -> bool {
+        self.stable_keys.is_empty() || self.keys.contains(key)
+    }
+
+    /// The entries that a step added to the lock.
+    fn added(&self, step: &Step) -> Vec<Entry> {
+        let added = step.reply.iter().flat_map(|reply| &reply.changes.added);
+        let added = added.filter(|(key, _)| self.may_be_lock_key(key));
+        added.flat_map(|(_, entries)| entries).copied().collect()
+    }
+
+    /// The entries that a worker added to the lock to acquire it.
+    pub(crate) fn lease_entries(&self, worker: &History) -> Vec<Entry> {
+        worker.steps_in(Phase::Acquire).flat_map(|step| self.added(step)).collect()
+    }
+
+    /// Those that were gone, and that a step in the critical section added again.
+    pub(crate) fn restored_entries(&self, worker: &History, step: &Step) -> Vec<Entry> {
+        let lease = self.lease_entries(worker);
+        let mut added = self.added(step);
+        added.retain(|entry| step.phase == Phase::Work && lease.contains(entry));
+        added
     }
 
     /// Whether a timer probably sent the step at `index`. A renewal timer can also fire after the

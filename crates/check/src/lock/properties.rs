@@ -14,7 +14,7 @@ use crate::{
     },
     lock::{
         deviations::{Action, Plan},
-        keyspace_observer::Effect,
+        keyspace_observer::{Effect, Entry},
         lock_profile::Profile,
         trial::Trial,
         worker_history::{Delivery, History, Phase, ReplyKind, Step},
@@ -124,7 +124,14 @@ impl<'a> Record<'a> {
         let unlocked = || sections.iter().find_map(|section| self.unlocked_work(section));
         let interference =
             || sections.iter().find_map(|holder| self.interference(&sections, holder));
-        match unlocked().or_else(interference) {
+        let mut revival = None;
+        for stale in &sections {
+            match self.revival(&sections, stale) {
+                Ok(violation) => revival = revival.or(violation),
+                Err(_) => is_doubtful = true,
+            }
+        }
+        match unlocked().or_else(interference).or(revival) {
             None if is_doubtful => inconclusive(
                 "too many workers entered, but a lease may have expired by then. Use a longer TTL",
             ),
@@ -174,6 +181,8 @@ impl<'a> Record<'a> {
         let until = match worker.wrote {
             Some(_) if self.is_run_once => None,
             Some(wrote) => Some(wrote),
+            // It only takes up a permit, so its changes are renewals.
+            None if !worker.is_scheduled && !worker.is_work_done => worker.left(),
             // A worker that skips its write may give the lock up at any time.
             None => {
                 let release = changes.map(Step::finished).find(|at| *at > from);
@@ -459,12 +468,71 @@ impl<'a> Record<'a> {
         (cause.to_owned(), fix)
     }
 
+    /// A renewal by which `stale` added its expired lease again although the lock was full, and
+    /// which it kept until its write.
+    ///
+    /// # Errors
+    /// Another holder's lease may have ended by the clock, and so made room.
+    fn revival(
+        &self,
+        sections: &[Section<'_>],
+        stale: &Section<'_>,
+    ) -> Measured<Option<Violation>> {
+        let worker = stale.worker;
+        let Some(wrote) = worker.wrote else { return Ok(None) };
+        for step in worker.steps.iter().filter(|step| stale.is_stale_at(step.finished())) {
+            let at = step.finished();
+            let is_kept = |entry: &Entry| {
+                let mut later =
+                    worker.steps.iter().filter(|it| (at..wrote).contains(&it.finished()));
+                !later.any(|it| it.removes(*entry))
+            };
+            let holders: Vec<_> = sections.iter().filter(|it| it.is_valid_at(at)).collect();
+            if holders.len() < self.holders_max
+                || !self.profile.restored_entries(worker, step).iter().any(is_kept)
+            {
+                continue;
+            }
+            if holders.iter().any(|holder| self.may_have_been_evicted(holder, at)) {
+                return inconclusive("a lease may have expired");
+            }
+            let result = match &holders[..] {
+                [only] => format!("added its lease again while {} held the lock", only.worker.name),
+                all => format!("added its permit again while {} others held one", all.len()),
+            };
+            return Ok(Some(late_step(worker, step, &result, at).with(Harm::Overlap)));
+        }
+        Ok(None)
+    }
+
+    /// Whether a step up to `at` may have removed the lease of `holder` because it had expired.
+    fn may_have_been_evicted(&self, holder: &Section<'_>, at: Instant) -> bool {
+        let lease = self.profile.lease_entries(holder.worker);
+        let others = self.workers.iter().filter(|it| it.name != holder.worker.name);
+        let mut steps = others.flat_map(|it| &it.steps).filter(|it| it.finished() <= at);
+        self.uses_clock()
+            && steps.any(|step| {
+                step.finished() > holder.granted()
+                    && lease.iter().any(|entry| step.removes(*entry))
+                    && !self.profile.is_valid_at(step.finished() - earliest_clock_read(holder))
+            })
+    }
+
     /// A step by which another worker prolonged or replaced the valid lease of `holder`. Other
     /// changes are judged by whether a third worker enters.
     fn interference(&self, sections: &[Section<'_>], holder: &Section<'_>) -> Option<Violation> {
-        let grant = holder.grant.filter(|_| self.holders_max == 1)?;
+        let keys = &self.profile.keys;
+        // A semaphore with a string per permit is several locks.
+        let is_slot = self.holders_max > 1
+            && keys.len() == self.holders_max
+            && self.profile.kinds.iter().all(|kind| kind == "string")
+            && holder.grant.is_some_and(|step| step.effect(keys) == Some(Effect::Created));
+        let grant = holder.grant.filter(|_| self.holders_max == 1 || is_slot)?;
         let others = self.workers.iter().filter(|worker| worker.name != holder.worker.name);
         for (worker, step) in others.flat_map(|it| it.steps.iter().map(move |step| (it, step))) {
+            if is_slot && step.phase != Phase::Work {
+                continue;
+            }
             let at = step.finished();
             let is_lease =
                 |key: &KeyId| self.profile.keys.contains(key) && grant.stores(from_ref(key));
@@ -478,7 +546,7 @@ impl<'a> Record<'a> {
                     "changed the TTL of"
                 }
                 Effect::Deleted if self.profile.is_plain_key() => "deleted",
-                Effect::Overwritten if self.profile.is_plain_key() => "overwrote",
+                Effect::Overwritten if self.profile.is_plain_key() || is_slot => "overwrote",
                 _ => continue,
             };
             let change = format!("{change} {}'s lock", holder.worker.name);

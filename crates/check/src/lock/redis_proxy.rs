@@ -23,7 +23,7 @@ use crate::{
         text::shorten,
     },
     lock::{
-        keyspace_observer::Keyspace,
+        keyspace_observer::{Changes, Keyspace},
         worker_history::{Delivery, Fault, History, Phase, Reply, SharedHistory, Step},
     },
 };
@@ -263,8 +263,13 @@ impl<'a> Relay<'a> {
         }
         let bytes = format!("-{text}\r\n").into_bytes();
         let text = shorten(&text, 60);
-        let reply =
-            Reply { at: Instant::now(), text, is_error: true, is_real: false, effects: Vec::new() };
+        let reply = Reply {
+            at: Instant::now(),
+            text,
+            is_error: true,
+            is_real: false,
+            changes: Changes::default(),
+        };
         self.history.send_modify(|it| {
             it.last_received = reply.at;
             it.steps[index].reply = Some(reply);
@@ -295,17 +300,21 @@ impl<'a> Relay<'a> {
             sent = Instant::now();
             (self.link.exchange(&frame.bytes, false).await?, keyspace)
         };
-        let effects = keyspace.observe(sent).await;
+        let changes = keyspace.observe(sent).await;
         let text = resp::words(&reply.value).join(" ");
         let is_error = matches!(reply.value, Value::ServerError(_));
         self.history.send_modify(|it| {
-            let mut effects = effects.unwrap_or_else(|error| {
+            let mut changes = changes.unwrap_or_else(|error| {
                 it.violate(error.0);
-                Vec::new()
+                Changes::default()
             });
+            let Changes { effects, added, removed } = &mut changes;
             if effects.len() > EFFECTS_MAX {
                 effects.sort_by_key(|(key, _)| !it.named_keys.contains(key));
                 effects.truncate(EFFECTS_MAX);
+                for entries in [added, removed] {
+                    entries.retain(|(key, _)| effects.iter().any(|(kept, _)| kept == key));
+                }
                 keyspace.gaps.insert("only 16 of the keys that one command changed were judged");
             }
             it.last_received = Instant::now();
@@ -313,7 +322,7 @@ impl<'a> Relay<'a> {
                 it.last_error = Some(text.clone());
             }
             it.steps[index].reply =
-                Some(Reply { at: it.last_received, text, is_error, is_real: true, effects });
+                Some(Reply { at: it.last_received, text, is_error, is_real: true, changes });
         });
         Ok(reply.bytes)
     }

@@ -349,6 +349,12 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         if step.phase == Phase::Work && step.effect(&self.case.profile.keys).is_some() {
             self.slots[actor].works_until = None;
         }
+        // It may see from the reply that its lease was lost. The write must not race with its undo.
+        let Case { args, profile, expiries, .. } = &*self.case;
+        if !expiries.is_empty() && !worker.get(|it| profile.restored_entries(it, &step)).is_empty()
+        {
+            self.slots[actor].works_until = Some(Instant::now() + profile.work_time(args.patience));
+        }
         Ok(())
     }
 

@@ -5,7 +5,10 @@ use tokio::{sync::watch, time::Instant};
 
 use crate::{
     engine::redis_command::KeyId,
-    lock::{keyspace_observer::Effect, timestamps},
+    lock::{
+        keyspace_observer::{Changes, Effect, Entry},
+        timestamps,
+    },
 };
 
 pub(crate) type SharedHistory = watch::Sender<History>;
@@ -106,7 +109,7 @@ pub(crate) struct Reply {
     pub is_error: bool,
     /// Whether Redis executed the command, as opposed to an injected error.
     pub is_real: bool,
-    pub effects: Vec<(KeyId, Effect)>,
+    pub changes: Changes,
 }
 
 /// A reply, as far as it decides a worker's next step.
@@ -172,7 +175,12 @@ impl Step {
     }
 
     pub(crate) fn effects(&self) -> &[(KeyId, Effect)] {
-        self.reply.as_ref().map_or(&[], |reply| &reply.effects)
+        self.reply.as_ref().map_or(&[], |reply| &reply.changes.effects)
+    }
+
+    pub(crate) fn removes(&self, entry: Entry) -> bool {
+        let mut removed = self.reply.iter().flat_map(|reply| &reply.changes.removed);
+        removed.any(|(_, entries)| entries.contains(&entry))
     }
 
     /// Whether it changed anything in Redis. A blocking pop has no visible effect, because Redis
