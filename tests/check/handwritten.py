@@ -731,6 +731,51 @@ def aligned_window(flaw: str = "") -> None:
         work()
 
 
+def reads_ttl(condition: str, action: str = "renews") -> None:
+    """`condition` is Lua on the key's `ttl` and `pttl`, and tells that the window is over."""
+    reaction = {
+        "renews": "redis.call('PEXPIRE', KEYS[1], ARGV[1])",
+        "resets": "redis.call('SET', KEYS[1], 1, 'PX', ARGV[1]) return 1",
+        "admits": "if count == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end return 1",
+    }[action]
+    count = f"""local count = redis.call('INCR', KEYS[1])
+        local ttl, pttl = redis.call('TTL', KEYS[1]), redis.call('PTTL', KEYS[1])
+        if count == 1 or {condition} then {reaction} end
+        return count"""
+    if int(redis("EVAL", count, 1, "calls", TTL_MS)) <= LIMIT:
+        work()
+
+
+def copies_ttl() -> None:
+    count = """local count = (redis.call('GET', KEYS[1]) or 0) + 1
+        local left = redis.call('PTTL', KEYS[1])
+        redis.call('SET', KEYS[1], count, 'PX', left < 0 and ARGV[1] or left) return count"""
+    if int(redis("EVAL", count, 1, "calls", TTL_MS)) <= LIMIT:
+        work()
+
+
+def expires_with_aligned_window() -> None:
+    """Its key is gone before the next window begins, unless Locklab keeps it."""
+    count = """local time = redis.call('TIME')
+        local now = time[1] * 1000 + math.floor(time[2] / 1000)
+        local count = redis.call('INCR', KEYS[1])
+        redis.call('PEXPIREAT', KEYS[1], now - now % ARGV[1] + ARGV[1] - 1) return count"""
+    if int(redis("EVAL", count, 1, "calls", TTL_MS)) <= LIMIT:
+        work()
+
+
+def reads_ttl_in_transaction() -> None:
+    redis("MULTI")
+    redis("SET", "calls", 0, "NX", "PX", TTL_MS)
+    redis("INCR", "calls")
+    redis("PTTL", "calls")
+    _, count, ttl = redis("EXEC").split()
+    if int(ttl) <= 0:
+        redis("PEXPIRE", "calls", TTL_MS)
+    if int(count) <= LIMIT:
+        work()
+
+
 def incr_then_expire() -> None:
     count = int(redis("INCR", "calls"))
     if count == 1:

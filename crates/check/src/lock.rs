@@ -26,6 +26,7 @@ mod evidence;
 mod examples;
 mod keyspace_observer;
 mod kind_hint;
+mod last_millisecond;
 mod limit_trials;
 mod lock_profile;
 mod parallelism;

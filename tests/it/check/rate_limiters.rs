@@ -44,6 +44,10 @@ planted! {
     exhaustive_a_ttl_in_the_wrong_unit: "fixed_window long", "recovery", "EXPIRE takes seconds";
     exhaustive_a_check_before_the_count: "aligned_window checks_first", "race", "in one Lua script";
     exhaustive_an_expiry_between_commands: "set_then_incr", "race", "without its TTL";
+    exhaustive_a_renewal_at_a_pttl_of_0: "reads_ttl pttl<=0", "expiry", "kept the old count";
+    exhaustive_a_renewal_at_a_ttl_of_0: "reads_ttl ttl==0", "expiry", "kept the old count";
+    exhaustive_a_renewal_after_a_transaction: "reads_ttl_in_transaction", "expiry", "the old count";
+    exhaustive_no_limit_at_a_pttl_of_0: "reads_ttl pttl==0 admits", "expiry", "Count those calls";
 }
 
 macro_rules! correct {
@@ -62,6 +66,9 @@ macro_rules! correct {
 correct! {
     a_token_bucket_passes: "token_bucket", 3..=5, "a burst of 3 at once";
     exhaustive_a_fixed_window_passes: "fixed_window", 4..=6, "a burst of 3 at once";
+    exhaustive_a_reset_at_a_pttl_of_0_passes: "reads_ttl pttl<=0 resets", 3..=6, "a burst of 3";
+    exhaustive_an_expiry_of_0_is_a_warning: "copies_ttl", 3..=6, "gets an error from Redis";
+    exhaustive_a_parked_key_is_not_blamed: "expires_with_aligned_window", 3..=6, "a burst of 3";
     exhaustive_an_aligned_window_passes: "aligned_window", 4..=6, "a burst of 3 at once";
     exhaustive_an_opaque_key_passes: "aligned_window opaque_key", 4..=6, "a burst of 3 at once";
     exhaustive_a_sliding_log_passes: "sliding_log", 3..=3, "up to 3 within 4 s";

@@ -11,7 +11,7 @@ use tokio::{
 use crate::engine::text::shorten;
 
 /// The most bytes that a connection buffers by default.
-const BUFFER_MAX: usize = 1 << 20;
+pub(crate) const BUFFER_MAX: usize = 1 << 20;
 pub(crate) const ARGUMENT_MAX: usize = 200;
 /// The first byte of a TLS handshake.
 pub(crate) const TLS_HANDSHAKE: u8 = 0x16;

@@ -114,12 +114,14 @@ pub(crate) struct Keyspace {
     pub has_stalled: bool,
     /// What could not be observed, for the report.
     pub gaps: BTreeSet<&'static str>,
+    /// While this key is parked, each command runs in its last millisecond.
+    pub expiring: Option<KeyId>,
     /// When the first lease that is not pinned now expires.
     unpinned_until: Option<Instant>,
     is_pinned: bool,
     /// The TTL of the lock.
     lease: Duration,
-    connection: MultiplexedConnection,
+    pub connection: MultiplexedConnection,
 }
 
 impl Keyspace {
@@ -142,6 +144,7 @@ impl Keyspace {
             is_watched: false,
             has_stalled: false,
             gaps: BTreeSet::new(),
+            expiring: None,
             unpinned_until: None,
             is_pinned,
             lease,

@@ -15,7 +15,7 @@ use futures_util::future::join_all;
 use self::{
     calls::Limiter,
     report::Results,
-    schedules::{Observation, RateTrial, Schedule},
+    schedules::{EXPIRIES_MAX, Observation, RateTrial, Schedule},
 };
 use crate::{
     engine::inconclusive::{Measured, inconclusive},
@@ -41,7 +41,7 @@ pub(crate) async fn check(
 ) -> Measured<Report> {
     let mut report = Report::new("check");
     progress("Running the worker alone".to_owned());
-    let (profile, version) = measure(args, progress).await?;
+    let (profile, expiring_keys, version) = measure(args, progress).await?;
     let context = Context::new(args, &profile, progress);
     let limiter = Limiter::new(rate);
     let mut results = Results::default();
@@ -52,7 +52,10 @@ pub(crate) async fn check(
     results.runs.push((Schedule::Burst, burst));
     replay(&context, &limiter, &mut results).await;
     if results.findings.is_empty() {
-        let schedules = Schedule::further(commands);
+        let schedules = Schedule::further(commands, expiring_keys);
+        if expiring_keys > EXPIRIES_MAX {
+            context.note_gap(format!("the expiry of only {EXPIRIES_MAX} of its keys was tested"));
+        }
         results.left_out = Schedule::left_out(commands);
         let done = Cell::new(0);
         let runs = schedules.iter().map(async |&schedule| {
@@ -73,11 +76,11 @@ pub(crate) async fn check(
     Ok(report)
 }
 
-/// Runs one call alone, to learn its commands and its cost.
+/// Runs one call alone, to learn its commands, its cost, and how many keys with a TTL it leaves.
 async fn measure(
     args: &CheckArgs,
     progress: &dyn Fn(String),
-) -> Measured<(Profile, ServerVersion)> {
+) -> Measured<(Profile, usize, ServerVersion)> {
     let empty = Profile::default();
     let context = Context::new(args, &empty, progress);
     let mut case = Case::start(&context, false).await?;
@@ -111,7 +114,11 @@ async fn measure(
         })
     };
     match measured.await {
-        Ok(profile) => Ok((profile, profiling_run::version(&case).await)),
+        Ok(profile) => {
+            let expiring =
+                case.keyspace.lock().await.keys.values().filter(|it| it.ttl.is_some()).count();
+            Ok((profile, expiring, profiling_run::version(&case).await))
+        }
         Err(reason) => inconclusive(profiling_run::explain(&worker, reason).await),
     }
 }

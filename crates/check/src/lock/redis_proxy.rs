@@ -24,6 +24,7 @@ use crate::{
     },
     lock::{
         keyspace_observer::{Changes, Keyspace},
+        last_millisecond,
         worker_history::{Delivery, Fault, History, Phase, Reply, SharedHistory, Step},
     },
 };
@@ -131,6 +132,8 @@ fn admit(history: &mut History) -> bool {
 
 struct Relay<'a> {
     link: Link,
+    /// The commands of the open transaction, from `MULTI` on.
+    queued: Vec<Vec<u8>>,
     keyspace: &'a Mutex<Keyspace>,
     history: &'a SharedHistory,
 }
@@ -147,7 +150,8 @@ impl<'a> Relay<'a> {
                 "could not be connected to the embedded Redis server: {error}"
             ))
         })?;
-        let mut relay = Self { link: Link::new(client, server), keyspace, history };
+        let mut relay =
+            Self { link: Link::new(client, server), queued: Vec::new(), keyspace, history };
         loop {
             tokio::select! {
                 push = relay.link.server.next(resp::reply) => {
@@ -195,6 +199,13 @@ impl<'a> Relay<'a> {
             self.await_partition_heal().await?;
             let reply = self.link.exchange(&frame.bytes, false).await?;
             let is_setup = !self.link.in_transaction();
+            if is_setup {
+                self.queued.clear();
+            } else if self.queued.iter().map(Vec::len).sum::<usize>() < resp::BUFFER_MAX {
+                self.queued.push(frame.bytes.clone());
+            } else {
+                return Err(resp::oversized(resp::BUFFER_MAX));
+            }
             let mut is_delayed = false;
             self.history.send_modify(|it| {
                 is_delayed = is_setup && it.fault == Fault::DelaySetupReply(it.setup_commands);
@@ -214,6 +225,7 @@ impl<'a> Relay<'a> {
         self.history.send_modify(|it| index = record(it, command));
         let index = index?;
         let delivered = self.deliver(index, frame).await;
+        self.queued.clear();
         self.history.send_modify(|it| it.steps[index].is_settled = true);
         delivered
     }
@@ -298,7 +310,16 @@ impl<'a> Relay<'a> {
             keyspace.is_watched |= step.name == "WATCH";
             keyspace.unpin().await.map_err(unobservable)?;
             sent = Instant::now();
-            (self.link.exchange(&frame.bytes, false).await?, keyspace)
+            let is_parked = |id: &_| keyspace.keys.get(id).is_some_and(last_millisecond::is_parked);
+            let reply = match keyspace.expiring.clone().filter(is_parked) {
+                Some(key) => {
+                    let Self { link, queued, .. } = self;
+                    last_millisecond::exchange(link, &mut keyspace, &key, queued, &frame.bytes)
+                        .await?
+                }
+                None => self.link.exchange(&frame.bytes, false).await?,
+            };
+            (reply, keyspace)
         };
         let changes = keyspace.observe(sent).await;
         let text = resp::words(&reply.value).join(" ");

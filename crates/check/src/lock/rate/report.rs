@@ -18,10 +18,11 @@ use crate::{
 };
 use locklab_report::{Part, counted};
 
-const TRIALS: [(RateTrial, &str); 5] = [
+const TRIALS: [(RateTrial, &str); 6] = [
     (RateTrial::Burst, "a burst stops at the limit"),
     (RateTrial::Window, "steady traffic stays within the rate"),
     (RateTrial::Recovery, "a used-up limit admits calls again"),
+    (RateTrial::Expiry, "a call in the last millisecond of a key counts in one window"),
     (RateTrial::Race, "checking and counting a call is atomic"),
     (RateTrial::Crash, "calls are admitted again after a crash"),
 ];
@@ -29,8 +30,8 @@ const TRIALS: [(RateTrial, &str); 5] = [
 const EVENTS_MAX: usize = 30;
 
 const NOT_CHECKED: &str = "calls that share a process, several keys or costs per call, clocks that \
-    differ between hosts, the rate while a call pauses for a window, loss of data in Redis, Cluster, \
-    your production settings";
+    differ between hosts, the last millisecond of a window that a stored time ends, the rate while \
+    a call pauses for a window, loss of data in Redis, Cluster, your production settings";
 
 #[derive(Default)]
 pub(super) struct Results {
@@ -112,6 +113,9 @@ impl Results {
             let all = counted((runs.len() + missed.len()) as u64, "schedule", "schedules");
             return Verdict::NotMeasured
                 .with_detail(format!("{} of {all} had no result: {reason}", missed.len()));
+        }
+        if trial == RateTrial::Expiry && runs.is_empty() {
+            return Verdict::NotApplicable.with_detail("its first call leaves no key with a TTL");
         }
         let schedules = counted(runs.len() as u64, "schedule", "schedules");
         Verdict::Pass.with_detail(

@@ -1,6 +1,6 @@
 //! The schedules of a rate limiter, and what each proves.
 
-use std::{rc::Rc, slice::from_ref};
+use std::{rc::Rc, slice::from_ref, sync::Arc};
 
 use tokio::time::{self, Duration, Instant};
 
@@ -9,13 +9,15 @@ use crate::{
     engine::{
         flags::seconds,
         inconclusive::{Measured, inconclusive},
+        redis_command::KeyId,
     },
     lock::{
         keyspace_observer::{Effect, Key},
+        last_millisecond,
         lock_profile::TTL_MAX,
         parallelism,
         quota::{Burst, Clock, Rate},
-        timestamps,
+        report_card, timestamps,
         trial_run::{Case, Context},
         worker_history::{Fault, History, Step},
     },
@@ -24,6 +26,8 @@ use locklab_report::counted;
 
 /// Later commands of a call are not paused at.
 pub(super) const PAUSES_MAX: usize = 6;
+/// The last millisecond of further keys is not tested.
+pub(super) const EXPIRIES_MAX: usize = 4;
 /// After so many windows, every correct limiter admits a call again. One that weighs the previous
 /// window needs two.
 const RECOVERY_MAX: f64 = 2.5;
@@ -32,6 +36,7 @@ const OVERLOAD: f64 = 3.2;
 /// How long a call may take to fail open.
 const OUTAGE: Duration = Duration::from_secs(5);
 
+const NOT_PARKED: &str = "a key expired before its last millisecond could be tested";
 const TOO_SLOW: &str = "the calls of a burst took so long that a correct limiter might have \
     admitted them too. Use a longer window";
 
@@ -42,6 +47,7 @@ pub(super) enum RateTrial {
     Burst,
     Window,
     Recovery,
+    Expiry,
     Race,
     Crash,
 }
@@ -66,6 +72,8 @@ pub(super) enum Schedule {
     Overload,
     /// The limit is used up, and calls go on below the rate.
     Trickle,
+    /// One call, and then a burst in the last millisecond of the key with this number.
+    LastMillisecond(usize),
     /// Redis refuses connections.
     Outage,
     /// Many calls reach Redis at the same moment.
@@ -103,14 +111,15 @@ pub(super) struct Observation {
 }
 
 impl Schedule {
-    /// The schedules after [`Self::Burst`], if a call sends up to this many commands. The simplest
-    /// of a trial come first.
-    pub fn further(commands: usize) -> Vec<Self> {
+    /// The schedules after [`Self::Burst`], if a call sends up to this many commands, and leaves
+    /// this many keys with a TTL. The simplest of a trial come first.
+    pub fn further(commands: usize, expiring_keys: usize) -> Vec<Self> {
         let between = 1..commands.min(PAUSES_MAX + 1);
         let points: Vec<Point> = between
             .flat_map(|commands| [true, false].map(|is_first| Point { commands, is_first }))
             .collect();
         let mut schedules = vec![Self::Overload, Self::Idle, Self::Trickle, Self::Outage];
+        schedules.extend((0..expiring_keys.min(EXPIRIES_MAX)).map(Self::LastMillisecond));
         schedules.push(Self::Killed(Point { commands, is_first: true }));
         for at in [Self::Killed, Self::Together, Self::Overtaken, Self::Stalled] {
             schedules.extend(points.iter().copied().map(at));
@@ -131,6 +140,7 @@ impl Schedule {
             Self::Burst | Self::Idle => RateTrial::Burst,
             Self::Edge | Self::Overload => RateTrial::Window,
             Self::Trickle => RateTrial::Recovery,
+            Self::LastMillisecond(_) => RateTrial::Expiry,
             Self::Simultaneous | Self::Together(_) | Self::Overtaken(_) | Self::Stalled(_) => {
                 RateTrial::Race
             }
@@ -145,10 +155,7 @@ impl Schedule {
         limiter: &Limiter,
         is_repeated: bool,
     ) -> Measured<Observation> {
-        let mut case = Case::start(context, false).await?;
-        case.yield_cpu();
-        let calls = Calls { case, all: Vec::new() };
-        let mut run = Run { calls, limiter, rate: limiter.rate, is_repeated };
+        let mut run = Run::start(context, limiter, is_repeated).await?;
         let observed = run.run_schedule(self).await?;
         let observed = run.check_over_admission(self, observed).await?;
         run.calls.case.recycle().await;
@@ -163,7 +170,29 @@ struct Run<'a> {
     is_repeated: bool,
 }
 
-impl Run<'_> {
+/// What a burst did at the end of a key's life.
+struct Ending {
+    key: KeyId,
+    /// How many calls were admitted before the first was not.
+    admitted: usize,
+    /// The key afterwards, if a call has replaced or removed its TTL.
+    renewed: Option<Key>,
+    /// Whether Redis answered the first call with an error.
+    has_error: bool,
+}
+
+impl<'a> Run<'a> {
+    async fn start(
+        context: &'a Context<'a>,
+        limiter: &'a Limiter,
+        is_repeated: bool,
+    ) -> Measured<Self> {
+        let mut case = Case::start(context, false).await?;
+        case.yield_cpu();
+        let calls = Calls { case, all: Vec::new() };
+        Ok(Self { calls, limiter, rate: limiter.rate, is_repeated })
+    }
+
     fn limit(&self) -> usize {
         self.rate.calls.into()
     }
@@ -198,6 +227,7 @@ impl Run<'_> {
             Schedule::Overtaken(point) => self.contend(Some(point), 2 * limit + 1, true).await?,
             Schedule::Simultaneous => self.simultaneous().await?,
             Schedule::Edge => return self.edge().await,
+            Schedule::LastMillisecond(key) => return Box::pin(self.last_millisecond(key)).await,
             Schedule::Overload => return self.overload().await,
             Schedule::Outage => return self.outage().await,
             Schedule::Trickle => return self.recover("", Duration::ZERO).await,
@@ -288,6 +318,121 @@ impl Run<'_> {
             }
         }
         Ok(Observation::default())
+    }
+
+    /// A call that renews a key in its last millisecond begins a new window, and must not keep the
+    /// count of the old one.
+    async fn last_millisecond(&mut self, number: usize) -> Measured<Observation> {
+        let Some(ending) = self.end_key(number, true).await? else {
+            return Ok(Observation::default());
+        };
+        let warn = |warning| Ok(Observation { warning, ..Observation::default() });
+        if ending.has_error && self.limit() > 1 {
+            return warn(Some(
+                "In the last millisecond of a window, a call gets an error from Redis. TTL and \
+                 PTTL are then 0, which SET does not accept as an expiry.",
+            ));
+        }
+        let Some(renewed) = ending.renewed.filter(|_| ending.admitted < self.limit()) else {
+            return Ok(Observation::default());
+        };
+        // The key has outlived its real TTL. A control shows whether that alone has this effect.
+        let mut control =
+            Run::start(self.calls.case.context, self.limiter, self.is_repeated).await?;
+        let earlier = control.end_key(number, false).await?;
+        control.calls.case.recycle().await;
+        let Some(earlier) = earlier.filter(|it| ending.admitted <= it.admitted) else {
+            return Ok(Observation::default());
+        };
+        if earlier.renewed.is_some() || renewed.ttl.is_some_and(|ttl| ttl < self.windows(0.5)) {
+            // A limiter that stores times does not depend on its TTL.
+            return warn((!timestamps::may_contain(&renewed.content)).then_some(
+                "A call at the end of a window extends the TTL of its key and keeps the count, \
+                 which may delay the next window. Set the TTL only when the count starts.",
+            ));
+        }
+        let detail = format!(
+            "in the last millisecond of {}, a call {} but kept the old count, so the next window \
+             admitted only {} of {}",
+            report_card::key_names(from_ref(&ending.key)),
+            renewed
+                .ttl
+                .map_or("removed the TTL".to_owned(), |it| format!("set a TTL of {}", seconds(it))),
+            ending.admitted,
+            counted(self.limit() as u64, "call", "calls")
+        );
+        let fix = "PTTL is 0 in the last millisecond of a key, and TTL in its last half second. \
+             Set the TTL only if it is negative, or reset the count with it.";
+        Ok(self.blocked(detail, fix))
+    }
+
+    /// Makes one call, and keeps one of its keys from expiring. When that is due, sends a burst: in
+    /// the key's last millisecond if `is_last`, and otherwise with much of its TTL left.
+    async fn end_key(&mut self, number: usize, is_last: bool) -> Measured<Option<Ending>> {
+        let first = self.calls.line_up(1).await?;
+        self.calls.run_in_order(&first).await?;
+        let shared = Arc::clone(&self.calls.case.keyspace);
+        let parked = {
+            let mut keyspace = shared.lock().await;
+            let mut expiring =
+                keyspace.keys.iter().filter_map(|(id, it)| Some((id.clone(), it.ttl?)));
+            match expiring.nth(number) {
+                Some((key, ttl)) => {
+                    last_millisecond::park(&mut keyspace, &key).await?.then_some((key, ttl))
+                }
+                None => None,
+            }
+        };
+        let Some((key, ttl)) = parked else { return self.retry_or_note(NOT_PARKED).map(|()| None) };
+        let due = Instant::now() + ttl.min(self.windows(RECOVERY_MAX));
+        self.calls.finish(&first).await?;
+        time::sleep_until(due).await;
+
+        let _turn = self.limiter.turn.lock().await;
+        let calls = self.calls.line_up(2 * self.limit() + 1).await?;
+        {
+            let mut keyspace = shared.lock().await;
+            keyspace.observe(Instant::now()).await?;
+            // A hash ends with the TTL of its last field, whatever its own is.
+            if !keyspace.keys.get(&key).is_some_and(last_millisecond::is_parked) {
+                return self.retry_or_note(NOT_PARKED).map(|()| None);
+            }
+            keyspace.expiring = is_last.then(|| key.clone());
+        }
+        let note = "the key's PTTL stays 0 until a call changes it";
+        calls[0].worker.history.send_modify(|it| it.note('T', note));
+        let began = Instant::now();
+        // The key as the calls left it, because a later snapshot may find it expired.
+        let mut renewed = None;
+        let mut took = Duration::ZERO;
+        for (index, call) in calls.iter().enumerate() {
+            self.calls.run_in_order(from_ref(call)).await?;
+            let current = shared.lock().await.keys.get(&key).cloned();
+            renewed = renewed.or(current.filter(|it| !last_millisecond::is_parked(it)));
+            if index < self.limit() {
+                took = began.elapsed();
+            }
+        }
+        self.calls.finish(&calls).await?;
+        let admitted = calls.iter().take_while(|call| call.admitted().is_some()).count();
+        // A further window may have admitted the calls that an old count would have rejected.
+        if renewed.is_some() && admitted >= self.limit() && took >= self.rate.window
+            || admitted == calls.len() && began.elapsed() >= self.rate.window
+        {
+            self.retry_or_note("the burst in the last millisecond of a key took over a window")?;
+        }
+        let is_error = |step: &Step| step.was_executed() && step.reply.iter().any(|it| it.is_error);
+        let has_error = admitted == 0 && calls[0].worker.get(|it| it.steps.iter().any(is_error));
+        Ok(Some(Ending { key, admitted, renewed, has_error }))
+    }
+
+    /// For what a correct limiter may cause in every run.
+    fn retry_or_note(&self, gap: &str) -> Measured<()> {
+        if !self.is_repeated {
+            return inconclusive(gap);
+        }
+        self.note_gap(gap);
+        Ok(())
     }
 
     async fn overload(&mut self) -> Measured<Observation> {
@@ -496,12 +641,21 @@ impl Run<'_> {
                 && self.calls.uses_client_clock(),
         };
         let decisions = self.calls.decisions()?;
-        let bursts = self.rate.bursts(&decisions, clock);
+        // A parked key ends its window later than the times of the calls suggest.
+        let is_parked = matches!(schedule, Schedule::LastMillisecond(_));
+        let bursts_by = |clock| {
+            let mut bursts = self.rate.bursts(&decisions, clock);
+            for burst in bursts.iter_mut().filter(|_| is_parked) {
+                burst.allowed = burst.allowed.max(2 * self.limit());
+            }
+            bursts
+        };
+        let bursts = bursts_by(clock);
         let most = |length: Duration| {
             let within = bursts.iter().filter(|it| it.span < length.as_secs_f64());
             within.map(|it| it.admitted).max().unwrap_or_default()
         };
-        observed.peak = most(self.windows(0.99));
+        observed.peak = if is_parked { 0 } else { most(self.windows(0.99)) };
         observed.admitted = match self.has_delayed_calls() {
             true => most(self.windows(0.5) / self.rate.calls.into()).max(1),
             false => admitted.count(),
@@ -518,8 +672,7 @@ impl Run<'_> {
                 "the workers started too slowly to exceed the rate. Use a longer window",
             );
         }
-        if self.rate.bursts(&decisions, Clock::default()).iter().any(|it| it.admitted > it.allowed)
-        {
+        if bursts_by(Clock::default()).iter().any(|it| it.admitted > it.allowed) {
             self.note_gap(
                 "calls above the rate were not counted, because its clock counts whole seconds or \
                  is read by the clients",
@@ -614,6 +767,10 @@ impl Run<'_> {
                         .to_owned(),
                 ),
             },
+            Schedule::LastMillisecond(_) => (
+                "in the last millisecond of a key, ",
+                "TTL and PTTL are 0 while the key still exists. Count those calls too.".to_owned(),
+            ),
             Schedule::Idle => (
                 "after two idle windows, ",
                 "Cap a bucket at the limit, store the time of each refill, and count the call that \
