@@ -87,7 +87,9 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     };
     steps.extend(timeline.all().filter(is_notable).take(SHOWN_MAX));
     let ends: Vec<StepIndex> = steps.iter().filter_map(|it| timeline.end_of(*it)).collect();
-    steps.extend(ends);
+    let triggers = ends.iter().filter_map(|end| timeline.before(*end).next_back());
+steps.extend(triggers.filter(|it| timeline[*it].statement.is_deferred_triggers()));
+steps.extend(ends);
     Diagnosis { explanation, culprits, steps }
 }
 

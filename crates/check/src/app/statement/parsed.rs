@@ -328,7 +328,11 @@ impl Statement {
         self.kind == Kind::Begin && self.facts.verb != Verb::Set
     }
 
-    pub(crate) fn is_commit(&self) -> bool {
+    pub(crate) fn is_deferred_triggers(&self) -> bool {
+matches!(self.source, Some(Source::DeferredTriggers))
+}
+
+pub(crate) fn is_commit(&self) -> bool {
         self.kind == Kind::End && !self.facts.is_rollback
     }
 
