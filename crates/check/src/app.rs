@@ -33,7 +33,7 @@ use tokio_util::sync::CancellationToken;
 #[doc(hidden)]
 pub use self::proxy::fuzzing;
 use self::{
-    diagnosis::vocabulary::Anomaly,
+    diagnosis::explanation::Anomaly,
     judge::verdict::Verdict,
     search::{findings::CheckResult, pairs::Check, saved_runs::SavedCheck},
     testbed::{
@@ -44,7 +44,8 @@ use self::{
 };
 pub use self::{
     project::{
-        args::CheckAppArgs, example::write_example, init::write_project_file, settings::Project,
+        cli_flags::CheckAppArgs, example::write_example, init::write_project_file,
+        settings::Project,
     },
     report::document::AppReport,
     testbed::environment::dotenv_warning,

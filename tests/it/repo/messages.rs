@@ -27,7 +27,7 @@ const FOREIGN: &[(&str, &str)] = &[
     ("crates/check/src/app/testbed/environment.rs", "MYSQL_"),
     ("crates/check/src/app/testbed/environment.rs", "POSTGRES_"),
     ("crates/check/src/app/project/example.rs", "--local"),
-    ("crates/check/src/app/testbed/failure_probe.rs", "--fail"),
+    ("crates/check/src/app/testbed/exit_code_probe.rs", "--fail"),
     ("crates/check/src/app/testbed/commands.rs", "--skip-ssl"),
     ("crates/check/src/app/project/init.rs", "--"),
     ("crates/check/src/app/testbed/database/mysql.rs", "--"),

@@ -2,9 +2,9 @@
 
 pub(crate) mod anomaly;
 mod deadlock;
+pub(crate) mod explanation;
 mod locks;
 pub(crate) mod source_lines;
 pub(crate) mod stack_trace;
 mod stale_read;
 mod timeline;
-pub(crate) mod vocabulary;

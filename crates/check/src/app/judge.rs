@@ -8,6 +8,6 @@ pub(crate) mod gap;
 pub(crate) mod observation;
 pub(crate) mod outcome;
 pub(crate) mod repeatability;
-pub(crate) mod rules;
 pub(crate) mod success;
 pub(crate) mod verdict;
+pub(crate) mod verdict_rules;

@@ -7,12 +7,12 @@ pub(crate) mod http;
 pub(crate) mod idle_log;
 mod mysql;
 mod mysql_packets;
-mod peer;
 mod postgres;
 mod postgres_messages;
 mod redis;
 mod session;
 mod smtp;
+mod socket;
 pub(crate) mod stub;
 
 use std::{
@@ -25,7 +25,7 @@ use tokio::{
     task::JoinSet,
 };
 
-use self::{peer::Peer, stub::StubReply};
+use self::{socket::Peer, stub::StubReply};
 use crate::{
     app::{
         proxy::{gate::Gate, session::Session},

@@ -1,14 +1,14 @@
 //! The report: typed content, which is built once from the results, and its renderings.
 
 mod advice;
-mod ci_cases;
 mod content;
-mod coverage;
 pub(crate) mod document;
 mod finding_title;
+mod gaps_and_excuses;
+mod headline;
 mod html;
 mod json_parts;
+mod junit_and_annotations;
 mod scope;
-mod summary;
 mod terminal;
 mod transcript;

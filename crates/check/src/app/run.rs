@@ -1,7 +1,6 @@
 //! Runs one schedule from the seed, and records what happened.
 
 pub(crate) mod actors;
-mod background_work;
 pub(crate) mod cast;
 pub(crate) mod exchange;
 pub(crate) mod history;
@@ -10,3 +9,4 @@ pub(crate) mod plan;
 pub(crate) mod replay_flag;
 pub(crate) mod runner;
 pub(crate) mod step;
+mod work_after_response;

@@ -6,4 +6,4 @@ pub(crate) mod footprint;
 pub(crate) mod parsed;
 pub(crate) mod reply;
 pub(crate) mod sql_facts;
-pub(crate) mod sql_text;
+pub(crate) mod sql_tokenizer;

@@ -1,13 +1,14 @@
 //! The test servers, their proxies, and the user's processes that connect to them.
 
+mod app_startup;
 pub(crate) mod commands;
 pub(crate) mod context;
 pub(crate) mod database;
 pub(crate) mod environment;
-pub(crate) mod failure_probe;
+pub(crate) mod exit_code_probe;
 pub(crate) mod isolation;
-pub(crate) mod lifecycle;
 pub(crate) mod prerequisites;
 mod redis_seed;
 mod seed;
-mod workers;
+pub(crate) mod servers;
+mod worker_startup;

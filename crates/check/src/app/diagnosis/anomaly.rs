@@ -4,15 +4,16 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     diagnosis::{
-        deadlock, locks, stale_read,
+        deadlock,
+        explanation::{Anomaly, Explanation},
+        locks, stale_read,
         timeline::Timeline,
-        vocabulary::{Anomaly, Explanation},
     },
     judge::{
         baseline::Baseline,
         comparison::{difference::DifferenceKind, record::Source},
-        rules::Harm,
         verdict::Verdict,
+        verdict_rules::Harm,
     },
     run::{
         history::{Event, Run},
@@ -88,8 +89,8 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     steps.extend(timeline.all().filter(is_notable).take(SHOWN_MAX));
     let ends: Vec<StepIndex> = steps.iter().filter_map(|it| timeline.end_of(*it)).collect();
     let triggers = ends.iter().filter_map(|end| timeline.before(*end).next_back());
-steps.extend(triggers.filter(|it| timeline[*it].statement.is_deferred_triggers()));
-steps.extend(ends);
+    steps.extend(triggers.filter(|it| timeline[*it].statement.is_deferred_triggers()));
+    steps.extend(ends);
     Diagnosis { explanation, culprits, steps }
 }
 

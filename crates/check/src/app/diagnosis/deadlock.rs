@@ -2,8 +2,8 @@
 
 use crate::app::{
     diagnosis::{
+        explanation::{Anomaly, Explanation},
         timeline::Timeline,
-        vocabulary::{Anomaly, Explanation},
     },
     run::{history::Event, step::StepIndex},
     statement::{parsed::Statement, reply::Conflict, sql_facts::Kind},

@@ -2,9 +2,9 @@
 
 use crate::app::{
     diagnosis::{
+        explanation::{Anomaly, Explanation},
         stale_read::StaleRead,
         timeline::Timeline,
-        vocabulary::{Anomaly, Explanation},
     },
     judge::baseline::Baseline,
     run::step::{Step, StepIndex},

@@ -115,8 +115,8 @@ fn frame(line: &str) -> Option<Frame> {
     }
     if let Some((location, function)) = line.trim_start_matches("from ").split_once(":in ") {
         // A logger may put its prefix before the first frame.
-let location = location.rsplit(": ").next()?;
-return at(location, function.split(['`', '\'']).nth(1));
+        let location = location.rsplit(": ").next()?;
+        return at(location, function.split(['`', '\'']).nth(1));
     }
     if let Some((_, rest)) = line.strip_prefix('#').and_then(|it| it.split_once(' ')) {
         // PHP names the function that this line calls, and not its own.
@@ -163,12 +163,13 @@ mod tests {
     }
 
     #[test]
-fn the_prefix_of_a_logger_is_no_part_of_a_path() {
-let log = "MARK\n2026-01-01T00:00:00Z pid=1 WARN: /app/job.rb:13:in `exec'\n";
-assert_eq!(frames(log, "MARK")[0].file, "/app/job.rb");
-}
+    fn the_prefix_of_a_logger_is_no_part_of_a_path() {
+        let log = "MARK\n2026-01-01T00:00:00Z pid=1 WARN: /app/job.rb:13:in `exec'\n";
+        assert_eq!(frames(log, "MARK")[0].file, "/app/job.rb");
+    }
 
-#[test] fn a_logged_trace_is_no_crash() {
+    #[test]
+    fn a_logged_trace_is_no_crash() {
         for output in [
             format!("{PYTHON}sold out\n"),
             format!("ERROR:root:the sale failed\n{PYTHON}"),

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     diagnosis::{
+        explanation::{Anomaly, Candidate, Explanation},
         timeline::Timeline,
-        vocabulary::{Anomaly, Candidate, Explanation},
     },
     judge::baseline::Baseline,
     run::{

@@ -11,7 +11,7 @@ use crate::{
     app::{
         judge::{
             outcome::{Outcome, UnhandledError},
-            rules::{Judge, Reference},
+            verdict_rules::{Judge, Reference},
         },
         run::{
             history::{Event, Run},

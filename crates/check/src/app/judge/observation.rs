@@ -12,7 +12,7 @@ use crate::{
             excuse,
             outcome::{Outcome, UnhandledError},
         },
-        project::ignore::Ignored,
+        project::ignored_data::Ignored,
         run::{
             cast::Cast,
             history::{Ending, Exit, FinalState, Run},

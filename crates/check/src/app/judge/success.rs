@@ -11,7 +11,7 @@ use crate::{
     app::{
         judge::observation,
         project::{
-            ignore::Ignored,
+            ignored_data::Ignored,
             operation::{Operation, SuccessRule},
         },
         run::{

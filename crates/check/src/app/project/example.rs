@@ -5,8 +5,8 @@ use std::{env, fs, io, path::Path};
 use crate::{
     app::{
         project::{
-            args::{CheckAppArgs, Framework},
-            file,
+            cli_flags::{CheckAppArgs, Framework},
+            toml_file,
         },
         statement::dialect::Dialect,
     },
@@ -72,7 +72,7 @@ pub fn write_example(args: &CheckAppArgs) -> Option<Result<String, String>> {
         args.db
     );
     let written = fs::create_dir(&folder).and_then(|()| {
-        let mut files = files.into_iter().chain([(file::NAME, project.as_str())]);
+        let mut files = files.into_iter().chain([(toml_file::NAME, project.as_str())]);
         files.try_for_each(|(name, text)| fs::write(Path::new(&folder).join(name), text))
     });
     let line = source.lines().take_while(|line| !line.contains("FIX:")).count() + 1;

@@ -6,7 +6,7 @@ use std::{
     path::Path,
 };
 
-use crate::app::project::{args::CheckAppArgs, file::NAME, text_file};
+use crate::app::project::{cli_flags::CheckAppArgs, text_file, toml_file::NAME};
 
 /// The files in which a project names its libraries.
 const MANIFESTS: [&str; 8] = [

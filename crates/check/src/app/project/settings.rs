@@ -7,10 +7,10 @@ use tokio::time::Duration;
 use crate::app::{
     judge::verdict::{Severity, Verdict},
     project::{
-        args::CheckAppArgs,
-        file::{self, NAME, ProjectFile},
+        cli_flags::CheckAppArgs,
         operation::{Action, Operation},
         server_url::ServerUrl,
+        toml_file::{self, NAME, ProjectFile},
     },
     proxy::stub::StubReply,
     run::replay_flag::Replay,
@@ -53,7 +53,7 @@ impl Project {
     /// The file is missing or invalid, or does not fit the flags. The text says how, for the user.
     pub fn load(args: &CheckAppArgs) -> Result<Self, String> {
         let (file, mut operations) = if args.command.is_empty() {
-            file::read()?
+            toml_file::read()?
         } else {
             let action = Action::Program(args.command.clone());
             let operation = Operation {

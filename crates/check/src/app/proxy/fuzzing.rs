@@ -3,7 +3,7 @@
 use std::{hint::black_box, iter};
 
 use crate::app::{
-    proxy::{mysql_packets, peer::Framing, postgres_messages},
+    proxy::{mysql_packets, postgres_messages, socket::Framing},
     statement::{catalog::Catalog, dialect::Dialect, parsed::Statement},
 };
 

@@ -9,8 +9,8 @@ use super::{
         MORE_RESULTS, MULTI_STATEMENTS, OK, QUERY, QUIT, Requests, Responses, SEND_LONG_DATA,
         packet_length,
     },
-    peer::{Peer, SPLIT_MAX},
     session::Session,
+    socket::{Peer, SPLIT_MAX},
 };
 use crate::{
     app::{
@@ -20,7 +20,7 @@ use crate::{
             parsed::Statement,
             reply::{Conflict, Reply},
             sql_facts::{Interior, Kind, Verb},
-            sql_text::Sql,
+            sql_tokenizer::Sql,
         },
     },
     engine::resp::Closed,

@@ -4,11 +4,11 @@ use std::{collections::BTreeSet, mem, slice};
 
 use super::{
     gate::{REJECTION, Rewrite},
-    peer::{Framing, MESSAGE_MAX, Peer, SPLIT_MAX, oversized},
     postgres_messages::{
         self as messages, Requests, Responses, message, message_length, query, startup_length,
     },
     session::Session,
+    socket::{Framing, MESSAGE_MAX, Peer, SPLIT_MAX, oversized},
 };
 use crate::{
     app::{
@@ -18,7 +18,7 @@ use crate::{
             parsed::{Query, Statement},
             reply::Reply,
             sql_facts::{Interior, Kind},
-            sql_text::Sql,
+            sql_tokenizer::Sql,
         },
     },
     engine::resp::{Closed, TLS_HANDSHAKE},

@@ -2,7 +2,7 @@
 
 use std::{collections::HashMap, mem};
 
-use super::peer::PREPARED_MAX;
+use super::socket::PREPARED_MAX;
 use crate::app::statement::reply::{Conflict, Reply, literal};
 
 /// The tag and the length.

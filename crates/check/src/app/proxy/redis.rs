@@ -8,7 +8,7 @@ use tokio::{
 
 use crate::{
     app::{
-        proxy::{gate::REJECTION, peer::MESSAGE_MAX, session::Session},
+        proxy::{gate::REJECTION, session::Session, socket::MESSAGE_MAX},
         run::{
             ids::Slot,
             step::{SessionId, Tampering},

@@ -16,7 +16,7 @@ use crate::{
             parsed::{Label, Query, Statement},
             reply::Reply,
             sql_facts::{Interior, Kind},
-            sql_text::Sql,
+            sql_tokenizer::Sql,
         },
     },
     engine::resp::Closed,

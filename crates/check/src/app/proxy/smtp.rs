@@ -4,8 +4,8 @@ use serde_json::json;
 
 use super::{
     gate::REJECTION,
-    peer::{MESSAGE_MAX, Peer, oversized},
     session::Session,
+    socket::{MESSAGE_MAX, Peer, oversized},
     stub,
 };
 use crate::{

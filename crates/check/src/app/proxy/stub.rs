@@ -16,7 +16,7 @@ use tokio::net::TcpStream;
 use crate::{
     app::{
         judge::comparison::encoding,
-        proxy::{gate::REJECTION, peer::MESSAGE_MAX, session::Session},
+        proxy::{gate::REJECTION, session::Session, socket::MESSAGE_MAX},
         run::{
             exchange::{Call, Channel, REPLAYED},
             step::Tampering,

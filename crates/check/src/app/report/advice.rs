@@ -1,7 +1,7 @@
 //! Puts a finding together: its harm, its steps, and what to do about it.
 
 use crate::app::{
-    diagnosis::vocabulary::{Anomaly, Candidate, Explanation, FixResult, Trial},
+    diagnosis::explanation::{Anomaly, Candidate, Explanation, FixResult, Trial},
     judge::{comparison::record::Source, verdict::Verdict},
     report::{
         content::{FindingContent, Fix, FixStatus},

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use crate::app::{
-    diagnosis::{source_lines::SourceLine, vocabulary::Anomaly},
+    diagnosis::{explanation::Anomaly, source_lines::SourceLine},
     judge::{
         comparison::difference::Difference,
         excuse::Excuse,

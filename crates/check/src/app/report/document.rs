@@ -5,9 +5,8 @@ use serde::Serialize;
 use crate::app::{
     project::settings::Project,
     report::{
-        ci_cases,
         content::{Caveats, Conclusion, Content},
-        html, json_parts, scope, summary,
+        headline, html, json_parts, junit_and_annotations, scope,
         terminal::{self, Verbosity},
     },
     search::findings::CheckResult,
@@ -30,7 +29,7 @@ pub struct AppReport {
 
 impl AppReport {
     pub(crate) fn of(check: &CheckResult<'_>) -> Self {
-        let content = summary::content(check);
+        let content = headline::content(check);
         let versions =
             [check.project.db.into(), "redis"].into_iter().zip(check.testbed.versions.clone());
         let report = Report {
@@ -65,7 +64,7 @@ impl AppReport {
     /// The findings and the pairs, for a CI system.
     #[must_use]
     pub fn cases(&self) -> Vec<Case> {
-        ci_cases::of(&self.content)
+        junit_and_annotations::of(&self.content)
     }
 
     /// The report as a self-contained page.

@@ -284,8 +284,8 @@ impl Writer {
         }
         self.blank();
         // The first line of a pass has named the gaps.
-let named = if content.result == Conclusion::Pass { content.caveats.gaps.len() } else { 0 };
-for (heading, text) in content.caveats.lines().skip(named) {
+        let named = if content.result == Conclusion::Pass { content.caveats.gaps.len() } else { 0 };
+        for (heading, text) in content.caveats.lines().skip(named) {
             self.wrapped(0, INDENT, &format!("{heading}: {text}."), Style::new());
         }
         let is_brief = content.result == Conclusion::Fail && !shows_all;

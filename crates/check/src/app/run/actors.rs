@@ -1,7 +1,7 @@
 //! The operations and workers of one run, as actors of the scheduler.
 
-pub(crate) mod execution;
-mod worker;
+mod queue_jobs;
+pub(crate) mod request_or_command;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +11,7 @@ use tokio::{
     time::{self, Duration, Instant},
 };
 
-use self::execution::Execution;
+use self::request_or_command::Execution;
 use crate::{
     app::{
         judge::comparison::clock::{self, Clock},
@@ -24,7 +24,7 @@ use crate::{
             step::{Stage, Step, StepIndex, Tampering},
         },
         statement::{parsed::Label, sql_facts::Kind},
-        testbed::{commands::Identity, lifecycle::Testbed},
+        testbed::{commands::Identity, servers::Testbed},
         waits::{self, Timing},
     },
     engine::{

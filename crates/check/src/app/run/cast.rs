@@ -2,7 +2,7 @@
 
 use crate::app::{
     judge::success::Success,
-    project::{ignore::Ignored, operation::Operation, settings::Project},
+    project::{ignored_data::Ignored, operation::Operation, settings::Project},
     run::{
         history::Run,
         ids::{Role, Slot},

@@ -3,7 +3,10 @@
 
 use crate::{
     app::{
-        judge::{baseline::Baseline, evidence::Examination, excuse, rules::Harm, verdict::Verdict},
+        judge::{
+            baseline::Baseline, evidence::Examination, excuse, verdict::Verdict,
+            verdict_rules::Harm,
+        },
         run::{
             actors::{Conditions, Pace},
             history::Run,

@@ -10,17 +10,17 @@ use serde::{Deserialize, Serialize};
 use crate::app::{
     diagnosis::{
         anomaly::{self, Diagnosis},
+        explanation::FixResult,
         source_lines::SourceLines,
-        vocabulary::FixResult,
     },
     judge::{
         baseline::{Baseline, Confirmation},
         evidence::{Entry, Examination},
         excuse::Excuse,
         gap::{self, Gap, Gaps},
-        rules::Harm,
         success,
         verdict::{Severity, Verdict},
+        verdict_rules::Harm,
     },
     project::{operation::Operation, settings::Project},
     run::{cast::Cast, history::Run, ids::Role},

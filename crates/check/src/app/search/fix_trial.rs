@@ -6,11 +6,11 @@ use tokio::time::Instant;
 
 use crate::{
     app::{
-        diagnosis::vocabulary::{Candidate, FixResult, Trial},
+        diagnosis::explanation::{Candidate, FixResult, Trial},
         judge::{
             baseline::Baseline,
-            rules::Harm,
             verdict::{Severity, Verdict},
+            verdict_rules::Harm,
         },
         proxy::gate::Rewrite,
         run::{actors::Pace, ids::Role, runner::Runner},

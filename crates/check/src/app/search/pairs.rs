@@ -7,7 +7,7 @@ use tokio::time::Instant;
 
 use crate::{
     app::{
-        diagnosis::{source_lines::SourceLines, vocabulary::FixResult},
+        diagnosis::{explanation::FixResult, source_lines::SourceLines},
         judge::{baseline::Baseline, verdict::Severity},
         project::settings::Project,
         run::{
@@ -23,7 +23,7 @@ use crate::{
             serial_runs,
         },
         statement::parsed::Label,
-        testbed::{commands::refusals, context::Context, isolation, lifecycle::Testbed},
+        testbed::{commands::refusals, context::Context, isolation, servers::Testbed},
         waits,
     },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},

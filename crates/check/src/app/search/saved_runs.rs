@@ -13,7 +13,7 @@ use crate::{
             observation,
             verdict::Verdict,
         },
-        project::{ignore::Ignored, settings::Project},
+        project::{ignored_data::Ignored, settings::Project},
         run::cast::Cast,
         search::findings::{CheckResult, Finding, FollowUp, PairResult, Progress, TestbedFacts},
         statement::catalog::Catalog,

@@ -10,8 +10,8 @@ use crate::{
     app::{
         judge::{
             evidence::Examination,
-            rules::Harm,
             verdict::{Severity, Verdict},
+            verdict_rules::Harm,
         },
         run::{
             actors::{Conditions, Pace},

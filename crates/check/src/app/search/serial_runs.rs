@@ -14,7 +14,7 @@ use crate::{
             plan::Plan,
             runner::Runner,
         },
-        testbed::failure_probe,
+        testbed::exit_code_probe,
     },
     engine::inconclusive::{Inconclusive, Measured},
 };
@@ -46,7 +46,7 @@ pub(super) async fn measure<'a>(runner: &mut Runner<'_>, cast: Cast<'a>) -> Meas
         repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
 
     if cast.has_one_operation() && !cast.is_retry && serial[0].outcome.succeeded.len() == 2 {
-        failure_probe::require_failure(&runner.testbed.commands, &cast.operation(Role::A).action)
+        exit_code_probe::require_failure(&runner.testbed.commands, &cast.operation(Role::A).action)
             .await?;
     }
     Ok(Baseline::new(cast, runner.ignored.clone(), serial, order_varies))

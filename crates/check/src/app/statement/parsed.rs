@@ -13,7 +13,7 @@ use crate::{
             Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
             interior, target,
         },
-        sql_text::{Clauses, Sql, Word},
+        sql_tokenizer::{Clauses, Sql, Word},
     },
     engine::{
         redis_command::{self, Command},
@@ -329,10 +329,10 @@ impl Statement {
     }
 
     pub(crate) fn is_deferred_triggers(&self) -> bool {
-matches!(self.source, Some(Source::DeferredTriggers))
-}
+        matches!(self.source, Some(Source::DeferredTriggers))
+    }
 
-pub(crate) fn is_commit(&self) -> bool {
+    pub(crate) fn is_commit(&self) -> bool {
         self.kind == Kind::End && !self.facts.is_rollback
     }
 

@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::app::statement::{
     catalog::Catalog,
     dialect::Dialect,
-    sql_text::{Sql, Word},
+    sql_tokenizer::{Sql, Word},
 };
 
 /// Statements that neither read nor write rows.

@@ -7,10 +7,7 @@ use std::{
 };
 
 use parking_lot::Mutex;
-use tokio::{
-    net::TcpStream,
-    time::{self, Duration, Instant},
-};
+use tokio::time::{self, Duration};
 
 use crate::{
     app::{
@@ -98,31 +95,6 @@ impl Commands<'_> {
     pub(crate) async fn await_exit(&self, process: &Process, timeout: Duration) -> bool {
         let mut changes = self.gate.subscribe();
         time::timeout(timeout, changes.wait_for(|_| process.status().is_some())).await.is_ok()
-    }
-
-    /// Starts one instance of the application, and waits until it listens.
-    pub(crate) async fn start_app(&self, serve: &OsStr, identity: &Identity) -> Measured<Process> {
-        let app = self.spawn_shell(serve, identity)?;
-        let deadline = Instant::now() + self.project.patience;
-        while TcpStream::connect(identity.at.app).await.is_err() {
-            let reason = match app.status() {
-                Some(status) => format!(
-                    "the application exited before it listened ({status}). The command of --serve \
-                     must stay in the foreground, and listen on $PORT, because it runs twice"
-                ),
-                None if Instant::now() > deadline => format!(
-                    "the application did not listen on 127.0.0.1:$PORT in {}. Pass $PORT to it, \
-                     in single quotes, or raise --patience",
-                    seconds(self.project.patience)
-                ),
-                None => {
-                    time::sleep(waits::TICK).await;
-                    continue;
-                }
-            };
-            return Err(self.explain(&reason, &[("application", &app)]).await);
-        }
-        Ok(app)
     }
 
     /// Adds what the proxies saw, and the output of these programs, to the reason for a failure.

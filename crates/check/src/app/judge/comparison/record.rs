@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 
 use crate::app::{
     judge::comparison::encoding,
-    project::ignore::Ignored,
+    project::ignored_data::Ignored,
     run::exchange::{Call, Channel},
     testbed::database::table::{Change, Row, Table},
 };

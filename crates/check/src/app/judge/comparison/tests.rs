@@ -14,7 +14,7 @@ use super::{
     record::{self, Record},
 };
 use crate::app::{
-    project::ignore::Ignored,
+    project::ignored_data::Ignored,
     testbed::database::table::{Change, Table},
 };
 

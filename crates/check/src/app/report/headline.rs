@@ -9,7 +9,7 @@ use crate::app::{
     report::{
         advice,
         content::{Caveats, Conclusion, Content, Counts, FindingContent, PairContent, Tally},
-        coverage, finding_title, scope,
+        finding_title, gaps_and_excuses, scope,
     },
     run::ids::Role,
     search::findings::{CheckResult, PairResult},
@@ -69,7 +69,10 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
 }
 
 fn caveats(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Caveats {
-    Caveats { gaps: coverage::gaps(check, pairs), excuses: coverage::excuses(pairs) }
+    Caveats {
+        gaps: gaps_and_excuses::gaps(check, pairs),
+        excuses: gaps_and_excuses::excuses(pairs),
+    }
 }
 
 fn pair(pair: &PairResult<'_>, check: &CheckResult<'_>) -> PairContent {

@@ -21,6 +21,7 @@ use crate::{
         run::{ids::Slot, step::SessionId},
         statement::catalog::Catalog,
         testbed::{
+            app_startup,
             commands::{Commands, Identity, reserve_port},
             context::Context,
             database::{
@@ -33,7 +34,7 @@ use crate::{
             prerequisites,
             redis_seed::{RedisDump, RedisSeed},
             seed::{Seed, SeedCache},
-            workers,
+            worker_startup,
         },
         waits,
     },
@@ -88,7 +89,7 @@ impl<'a> Testbed<'a> {
         }
         context.progress("Starting the application");
         testbed.open().await?;
-        let heartbeats = workers::heartbeat_tables(&testbed.gate().borrow().worker_idle);
+        let heartbeats = worker_startup::heartbeat_tables(&testbed.gate().borrow().worker_idle);
         testbed.heartbeats = heartbeats;
         Ok(testbed)
     }
@@ -282,7 +283,7 @@ impl<'a> Testbed<'a> {
             project.worker.as_ref().filter(|_| self.processes[Slot::Worker2].is_none())
         {
             let identities = Slot::WORKERS.map(|slot| self.identity(slot));
-            let workers = workers::start(&self.commands, worker, &identities).await?;
+            let workers = worker_startup::start(&self.commands, worker, &identities).await?;
             for (slot, worker) in Slot::WORKERS.into_iter().zip(workers) {
                 self.processes[slot] = Some(worker);
             }
@@ -291,7 +292,7 @@ impl<'a> Testbed<'a> {
         for slot in Slot::OPERATIONS {
             if let Some(serve) = project.serve.as_ref().filter(|_| self.processes[slot].is_none()) {
                 self.processes[slot] =
-                    Some(self.commands.start_app(serve, &self.identity(slot)).await?);
+                    Some(app_startup::start(&self.commands, serve, &self.identity(slot)).await?);
             }
         }
         Ok(())

@@ -4,11 +4,11 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        project::ignore::Ignored,
+        project::ignored_data::Ignored,
         proxy::idle_log::IdleStatement,
         run::history::Run,
         statement::{parsed::Label, sql_facts::Kind},
-        testbed::lifecycle::Testbed,
+        testbed::servers::Testbed,
         waits,
     },
     engine::inconclusive::{Measured, inconclusive},

@@ -22,7 +22,7 @@ use crate::{
     app::{
         judge::verdict::Verdict,
         project::{
-            args::JOBS_MAX,
+            cli_flags::JOBS_MAX,
             operation::{Action, Operation, RequestTemplate, SuccessRule},
         },
         proxy::stub::StubReply,

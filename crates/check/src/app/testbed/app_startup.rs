@@ -1,0 +1,45 @@
+//! Starts the application of `serve`, and waits until it is ready.
+
+use std::ffi::OsStr;
+
+use tokio::{
+    net::TcpStream,
+    time::{self, Instant},
+};
+
+use crate::{
+    app::{
+        testbed::commands::{Commands, Identity},
+        waits,
+    },
+    engine::{flags::seconds, inconclusive::Measured, process_group::Process},
+};
+
+/// Starts one instance of the application, and waits until it listens.
+pub(super) async fn start(
+    commands: &Commands<'_>,
+    serve: &OsStr,
+    identity: &Identity,
+) -> Measured<Process> {
+    let app = commands.spawn_shell(serve, identity)?;
+    let deadline = Instant::now() + commands.project.patience;
+    while TcpStream::connect(identity.at.app).await.is_err() {
+        let reason = match app.status() {
+            Some(status) => format!(
+                "the application exited before it listened ({status}). The command of --serve \
+                     must stay in the foreground, and listen on $PORT, because it runs twice"
+            ),
+            None if Instant::now() > deadline => format!(
+                "the application did not listen on 127.0.0.1:$PORT in {}. Pass $PORT to it, \
+                     in single quotes, or raise --patience",
+                seconds(commands.project.patience)
+            ),
+            None => {
+                time::sleep(waits::TICK).await;
+                continue;
+            }
+        };
+        return Err(commands.explain(&reason, &[("application", &app)]).await);
+    }
+    Ok(app)
+}
