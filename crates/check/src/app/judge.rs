@@ -1,6 +1,7 @@
 //! Decides whether a recorded run is correct. Nothing here uses a server or a clock.
 
 pub(crate) mod baseline;
+pub(crate) mod blind_spot;
 pub(crate) mod comparison;
 pub(crate) mod evidence;
 pub(crate) mod excuse;

@@ -3,6 +3,7 @@
 pub(crate) mod actors;
 pub(crate) mod cast;
 pub(crate) mod exchange;
+pub(crate) mod exit;
 pub(crate) mod history;
 pub(crate) mod ids;
 pub(crate) mod plan;

@@ -57,6 +57,12 @@ fn python_exception<'a>(lines: &[&'a str]) -> Option<&'a str> {
     (rest.all(is_detail) && !is_logged).then_some(exception)
 }
 
+/// Whether a log has a stack trace: Python's heading, or two frames in a row.
+pub(crate) fn has_trace(log: &str) -> bool {
+    let frames = log.lines().map(|line| frame(line).is_some());
+    log.contains(TRACEBACK) || frames.clone().zip(frames.skip(1)).any(|(one, next)| one && next)
+}
+
 /// The frames of the trace whose error contains `marker`, the innermost first.
 pub(crate) fn frames(output: &str, marker: &str) -> Vec<Frame> {
     // Error pages escape HTML, and JSON logs escape line breaks.
@@ -116,7 +122,11 @@ fn frame(line: &str) -> Option<Frame> {
     if let Some((location, function)) = line.trim_start_matches("from ").split_once(":in ") {
         // A logger may put its prefix before the first frame.
         let location = location.rsplit(": ").next()?;
-        return at(location, function.split(['`', '\'']).nth(1));
+        // Rails shortens the path of a gem to `name (version) path`.
+        let gem = location
+            .split_once(" (")
+            .and_then(|(name, rest)| Some(format!("/gems/{name}/{}", rest.split_once(") ")?.1)));
+        return at(gem.as_deref().unwrap_or(location), function.split(['`', '\'']).nth(1));
     }
     if let Some((_, rest)) = line.strip_prefix('#').and_then(|it| it.split_once(' ')) {
         // PHP names the function that this line calls, and not its own.
@@ -166,6 +176,8 @@ mod tests {
     fn the_prefix_of_a_logger_is_no_part_of_a_path() {
         let log = "MARK\n2026-01-01T00:00:00Z pid=1 WARN: /app/job.rb:13:in `exec'\n";
         assert_eq!(frames(log, "MARK")[0].file, "/app/job.rb");
+        let log = "MARK\nrack (2.2.6) lib/rack.rb:5:in `call'\n";
+        assert_eq!(frames(log, "MARK")[0].file, "/gems/rack/lib/rack.rb");
     }
 
     #[test]

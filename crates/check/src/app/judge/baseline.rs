@@ -168,7 +168,7 @@ impl<'a> Baseline<'a> {
             // A run without a pause has no rival, so there is nothing to forgive.
             let is_concurrent = !run.plan.pauses.is_empty();
             return Confirmation::Cleared(
-                is_concurrent.then(|| Excuse::of(&self.judge, &run.outcome)).flatten(),
+                is_concurrent.then(|| Excuse::of(&self.judge, run)).flatten(),
             );
         }
         harms.retain(|harm| !harm.is_covered_by(known.iter().copied()));

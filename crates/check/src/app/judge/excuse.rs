@@ -10,7 +10,7 @@ use tokio::time::Duration;
 use crate::{
     app::{
         judge::{
-            outcome::{Outcome, UnhandledError},
+            outcome::UnhandledError,
             verdict_rules::{Judge, Reference},
         },
         run::{
@@ -40,6 +40,8 @@ pub(crate) enum Excuse {
     PauseTimeout,
     #[strum(to_string = "an operation was told of a conflict, and gave a reply of its own")]
     ConflictReply,
+    #[strum(to_string = "an operation failed as in a serial run, but with another status")]
+    OtherRefusal,
     #[strum(
         to_string = "an operation was refused between two of its requests, and left what the first did"
     )]
@@ -54,7 +56,8 @@ pub(crate) enum Excuse {
 
 impl Excuse {
     /// What the judge has forgiven in an outcome in which it sees no harm.
-    pub(crate) fn of(judge: &Judge, outcome: &Outcome) -> Option<Self> {
+    pub(crate) fn of(judge: &Judge, run: &Run) -> Option<Self> {
+        let outcome = &run.outcome;
         let matching = judge.matching(outcome);
         let is_serial = |reference: &&&Reference| {
             reference.is_complete()
@@ -62,21 +65,24 @@ impl Excuse {
                 && *reference.succeeded() == outcome.succeeded
         };
         let serial: Vec<&Reference> = matching.iter().filter(is_serial).copied().collect();
+        // A key with a generated name is missing from every other run.
+        let is_used =
+            |key: &&KeyId| run.steps.iter().any(|step| step.written_keys().any(|own| own == **key));
         let has_its_keys = |reference: &&Reference| {
-            let is_always_set = |key: &&KeyId| {
-                reference.samples.len() > 1
-                    && reference.samples.iter().all(|sample| sample.keys.contains_key(*key))
-            };
             reference.samples[0]
                 .keys
                 .keys()
-                .filter(is_always_set)
+                .filter(is_used)
                 .all(|key| outcome.keys.contains_key(key))
         };
         if !outcome.timed_out.is_empty() {
             Some(Self::LockTimeout)
         } else if serial.iter().any(|reference| reference.pattern.matches(outcome.sample(), true)) {
-            (!serial.iter().any(has_its_keys)).then_some(Self::CacheMiss)
+            let has_its_refusals =
+                |reference: &&Reference| reference.samples[0].refusals == outcome.refusals;
+            let other_refusal =
+                (!serial.iter().any(has_its_refusals)).then_some(Self::OtherRefusal);
+            other_refusal.or((!serial.iter().any(has_its_keys)).then_some(Self::CacheMiss))
         } else if !outcome.skipped.is_disjoint(&outcome.succeeded) {
             Some(Self::SkippedTurn)
         } else if !serial.is_empty() {

@@ -6,28 +6,17 @@ use serde::Serialize;
 
 use crate::{
     app::{
-        judge::{
-            baseline::Baseline,
-            comparison::{clock, pattern::Uncompared},
-            observation,
-            outcome::Outcome,
-            success,
-        },
+        judge::{baseline::Baseline, comparison::clock, observation, success},
         run::{
             exchange::{self, REPLAYED},
             history::Run,
             ids::Role,
             step::Step,
         },
-        statement::{parsed::is_redis_read, reply::Reply, sql_facts::Interior},
+        statement::{reply::Reply, sql_facts::Interior},
         testbed::database::table::{self, Column},
     },
-    engine::{
-        process_group,
-        redis_command::{self, KeyId},
-        resp,
-        text::shorten,
-    },
+    engine::{process_group, redis_command, resp},
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::Display)]
@@ -48,6 +37,12 @@ pub(crate) enum Gap {
     /// The idle application repeats a statement on a table that operations write.
     BackgroundStatement,
     UncomparedValue,
+    /// A schedule sent more messages, increments or outside lookups than any serial run.
+    UncomparedEffect,
+    /// A schedule printed a stack trace, although its operations succeeded.
+    LoggedError,
+    /// An idempotent operation responds before it has stored anything.
+    WriteAfterResponse,
     /// Too many rows look alike to tell whether their ids refer to each other correctly.
     AmbiguousRows,
     LongReply,
@@ -83,7 +78,12 @@ pub(crate) fn add_of_run(gaps: &mut Gaps, run: &Run) {
     };
     // The values in a statement differ from run to run, so one run's are enough.
     for (gap, is_selected) in [
-        (Gap::Procedure, (|step| step.statement.interior == Interior::Closed) as fn(&Step) -> bool),
+        (
+            Gap::Procedure,
+            (|step| {
+                step.statement.interior == Interior::Closed || step.statement.calls_compound_routine
+            }) as fn(&Step) -> bool,
+        ),
         (Gap::OverlappingJobs, |step| step.overlaps_job),
     ] {
         if !gaps.contains_key(&gap) {
@@ -192,8 +192,10 @@ pub(crate) fn add_of_baseline(
         Gap::UncomparedValue,
         heartbeats.map(|table| format!("{table}, which the idle worker writes too")),
     );
-    add(gaps, Gap::UncomparedValue, uncompared_cells(baseline));
-    add(gaps, Gap::UncomparedValue, uncompared_keys(baseline));
+    let mut work = baseline.alone(Role::A).steps_of(Role::A).filter(|step| step.has_effect());
+    let unacknowledged =
+        work.next().filter(|first| baseline.cast.is_retry && first.follows_response);
+    add(gaps, Gap::WriteAfterResponse, unacknowledged.map(|step| step.statement.text.clone()));
     let has_responses = baseline.serial.iter().any(|run| !run.exchanges.is_empty());
     if baseline.cast.project.serve.is_some() && !has_responses {
         gaps.entry(Gap::UnseenResponses).or_default();
@@ -212,81 +214,4 @@ pub(crate) fn add_of_baseline(
             add(gaps, Gap::IdleBuyer, [baseline.cast.buyer(role).to_string()]);
         }
     }
-}
-
-/// The cells that an operation reads and overwrites, and in which any value would pass.
-fn uncompared_cells(baseline: &Baseline<'_>) -> Vec<String> {
-    let steps = || baseline.serial.iter().flat_map(|run| &run.steps);
-    let is_at_risk = |cell: &Uncompared| {
-        let table = table::word(&cell.table);
-        let column = cell.column.to_lowercase();
-        let mut uses = steps().filter(|step| step.statement.tables.contains(&table));
-        let is_assigned =
-            |step: &Step| step.statement.clauses.assignments.iter().any(|it| it.column == column);
-        (cell.row.is_some() || uses.clone().any(is_assigned))
-            && uses.any(|step| match &step.reply {
-                Reply::Rows { columns, count: 1.., .. } if !columns.is_empty() => {
-                    columns.iter().any(|name| name.to_lowercase().ends_with(&column))
-                }
-                Reply::Rows { count: 1.., .. } => step.statement.facts.may_read(&column),
-                _ => false,
-            })
-    };
-    let cells =
-        baseline.judge.references.iter().flat_map(|reference| reference.pattern.uncompared());
-    cells.filter(is_at_risk).map(|cell| cell.to_string()).collect()
-}
-
-/// The Redis keys that an operation reads, and in which any value would pass.
-fn uncompared_keys(baseline: &Baseline<'_>) -> Vec<String> {
-    let mut names = Vec::new();
-    for reference in &baseline.judge.references {
-        let blind = reference.samples[0]
-            .keys
-            .keys()
-            .filter(|key| reference.key_pattern(key).is_some_and(|pattern| !pattern.is_compared()));
-        names.extend(blind.filter(|key| is_read(baseline, key)).map(key_name));
-    }
-    names
-}
-
-/// Adds the gaps in the comparison of a schedule that has passed.
-pub(crate) fn add_of_comparison(gaps: &mut Gaps, baseline: &Baseline<'_>, outcome: &Outcome) {
-    let matching = baseline.judge.matching(outcome);
-    if !matching.is_empty()
-        && matching.iter().all(|reference| reference.pattern.is_ambiguous(outcome.sample()))
-    {
-        gaps.entry(Gap::AmbiguousRows).or_default();
-    }
-    let is_new = |key: &&KeyId| {
-        matching
-            .iter()
-            .flat_map(|reference| &reference.samples)
-            .all(|sample| !sample.keys.contains_key(*key))
-    };
-    let keys = outcome
-        .keys
-        .keys()
-        .filter(|_| !matching.is_empty())
-        .filter(is_new)
-        .filter(|key| is_read(baseline, key));
-    add(
-        gaps,
-        Gap::UncomparedValue,
-        keys.map(|key| format!("{}, which no serial run leaves", key_name(key))),
-    );
-}
-
-/// Whether both serial orders read a key, so that its name is not a generated one.
-fn is_read(baseline: &Baseline<'_>, (_, key): &KeyId) -> bool {
-    Role::OPERATIONS.into_iter().all(|first| {
-        let steps = baseline.starting_with(first).steps.iter().filter(|step| !step.is_poll);
-        steps
-            .flat_map(|step| &step.statement.commands)
-            .any(|(name, own)| own == key && is_redis_read(name))
-    })
-}
-
-fn key_name((_, key): &KeyId) -> String {
-    format!("the Redis key {}", shorten(&String::from_utf8_lossy(key), 60))
 }

@@ -15,7 +15,8 @@ use crate::{
         project::ignored_data::Ignored,
         run::{
             cast::Cast,
-            history::{Ending, Exit, FinalState, Run},
+            exit::Exit,
+            history::{Ending, FinalState, Run},
             ids::{Role, Slot},
             step::Step,
         },
@@ -44,6 +45,9 @@ pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
         if cast.success(role).is_met(run, role) {
             outcome.succeeded.insert(role);
             outcome.records.push(reply(run, role, ending));
+        } else {
+            let status = run.exchanges_of(role).next_back().and_then(|exchange| exchange.status);
+            outcome.refusals.insert(role, (status, ending.exit));
         }
         if excuse::has_skipped_turn(run, role) {
             outcome.skipped.insert(role);
@@ -62,6 +66,10 @@ pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
             }
         }
     }
+    let records = outcome.records.iter_mut().map(|record| &mut record.fields);
+    records
+        .chain(outcome.keys.values_mut())
+        .for_each(|value| record::erase_ports(value, &run.state.ports));
     run.outcome = outcome;
     run.outcome.has_deadlock = run.conflicts().contains(&Conflict::Deadlock);
 }
@@ -74,6 +82,9 @@ fn reply(run: &Run, role: Role, ending: &Ending) -> Record {
             fields.insert(
                 "status".to_owned(),
                 Value::String(exchange.status.unwrap_or_default().to_string()),
+            );
+            fields.extend(
+                exchange.location.as_deref().map(|it| ("location".to_owned(), record::parse(it))),
             );
             String::from_utf8_lossy(&exchange.body).into_owned()
         }
@@ -99,26 +110,25 @@ fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledEr
     exception.map(UnhandledError::Exception).or(signal.map(UnhandledError::Signal))
 }
 
-/// The Redis keys that operations overwrite, or read and then change. Locks are not among them.
+/// The Redis keys that operations overwrite, or read and then change.
 pub(crate) fn cache_keys(run: &Run) -> BTreeSet<KeyId> {
     let mut read: BTreeSet<(Slot, KeyId)> = BTreeSet::new();
     let mut keys = BTreeSet::new();
-    let mut locks = BTreeSet::new();
+
     for (_, step) in run.performed() {
         for (name, key) in &step.statement.commands {
             let key = (step.database, key.clone());
             if is_redis_read(name) {
                 read.insert((step.slot, key));
-            } else if step.statement.is_redis_claim() {
-                locks.insert(key);
             } else if PLAIN_SETS.contains(&name.as_str())
+                || step.statement.is_redis_claim()
                 || read.contains(&(step.slot, key.clone()))
             {
                 keys.insert(key);
             }
         }
     }
-    &keys - &locks
+    keys
 }
 
 /// Whether one of these keys is a lock that two actors tried to take.

@@ -12,7 +12,7 @@ use crate::{
             pattern::Sample,
             record::{Record, Source},
         },
-        run::ids::Role,
+        run::{exit::Exit, ids::Role},
         testbed::database::table::Row,
     },
     engine::redis_command::KeyId,
@@ -43,6 +43,8 @@ pub(crate) enum UnhandledError {
 pub(crate) struct Outcome {
     pub clock: Clock,
     pub succeeded: BTreeSet<Role>,
+    /// The status and the exit of each other operation.
+    pub refusals: BTreeMap<Role, (Option<u16>, Option<Exit>)>,
     /// The operations that were refused a lock, and then did nothing.
     pub skipped: BTreeSet<Role>,
     /// The operations that a server told of a conflict.

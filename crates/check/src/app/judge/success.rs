@@ -14,12 +14,7 @@ use crate::{
             ignored_data::Ignored,
             operation::{Operation, SuccessRule},
         },
-        run::{
-            exchange::Exchange,
-            history::{Exit, Run},
-            ids::Role,
-            step::Step,
-        },
+        run::{exchange::Exchange, exit::Exit, history::Run, ids::Role, step::Step},
         statement::sql_facts::{Kind, Verb},
         testbed::database::table,
     },

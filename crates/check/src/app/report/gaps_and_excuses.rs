@@ -50,6 +50,16 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
             "a statement on {subjects} was never paused, because the idle application repeats it"
         ),
         Gap::UncomparedValue => format!("Locklab could not compare {subjects}"),
+        Gap::UncomparedEffect => format!(
+            "a schedule sent `{first}` more often than any serial run, and its effect is not compared"
+        ),
+        Gap::LoggedError => format!(
+            "in a schedule, the {} printed a stack trace that no serial run has",
+            subjects.replace(", ", " and the ")
+        ),
+        Gap::WriteAfterResponse => format!(
+            "the response comes before the first write, `{first}`, so no retry follows if that fails"
+        ),
         Gap::AmbiguousRows => "too many new rows look alike to compare their ids".to_owned(),
         Gap::LongReply => format!("the reply of {subjects} was too long to compare whole"),
         Gap::UnseenResponses => {

@@ -20,8 +20,9 @@ use crate::{
 };
 use locklab_report::counted;
 
-const NOT_COMPARED: &str = "files, memory, calls that bypass STUB_URL, and Redis keys that are only appended to, \
-    incremented or changed by scripts";
+const NOT_COMPARED: &str = "files, memory, the order of generated ids and of times, headers, calls \
+    that bypass STUB_URL, TTLs, and Redis keys that are only appended to, incremented or changed by \
+    scripts";
 
 pub(super) fn commands(project: &Project) -> Vec<Fact> {
     let fact = |name, text: String| Fact {

@@ -18,6 +18,7 @@ use crate::{
         proxy::gate::Traffic,
         run::{
             cast::Cast,
+            exchange::Exchange,
             history::Event,
             ids::{Position, Role, Slot},
             plan::{Fault, FaultKind, Pause, Plan},
@@ -452,15 +453,21 @@ impl<'a, 'b> Actors<'a, 'b> {
         let has_succeeded =
             self.operations[slot].execution.as_ref().and_then(Execution::has_succeeded);
         let outcome = if has_succeeded == Some(true) { "" } else { "failed, and " };
-        let response =
-            self.traffic.borrow().exchanges.last().map(|it| format!(". {}", it.describe()));
-        let reason = format!(
-            "the command {outcome}sent no SQL statement to the test database. If it used \
-             another database, it may have changed that one. Make it use DATABASE_URL, or with \
-             --serve, send its request to $APP_URL, in single quotes. If it only enqueues a job, pass \
-             --worker{}",
-            response.unwrap_or_default()
-        );
+        let response = self.traffic.borrow().exchanges.last().map(Exchange::describe);
+        let reason = match response {
+            Some(response) => format!(
+                "the application sent no SQL statement to the test database: {response}. Check the \
+ request's login, its CSRF token and its fields. If the application used another \
+ database, it may have changed that one: make it use DATABASE_URL. If it only enqueues \
+ a job, pass --worker"
+            ),
+            None => format!(
+                "the command {outcome}sent no SQL statement to the test database. If it used \
+ another database, it may have changed that one. Make it use DATABASE_URL, or with \
+ --serve, send its request to $APP_URL, in single quotes. If it only enqueues a job, \
+ pass --worker"
+            ),
+        };
         Err(self.testbed.explain(&reason, slot, self.command(slot)).await)
     }
 

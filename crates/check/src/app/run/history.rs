@@ -1,7 +1,6 @@
 //! What happened in one run.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::{os::unix::process::ExitStatusExt, process::ExitStatus};
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -15,6 +14,7 @@ use crate::{
         },
         run::{
             exchange::{Call, Exchange},
+            exit::Exit,
             ids::{Role, Slot},
             plan::{Fault, Pause, Plan, TracedStep},
             step::{Step, StepIndex, Tampering},
@@ -43,19 +43,6 @@ pub(crate) enum Event {
     Ended(Slot),
 }
 
-/// How a command's process ended.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) enum Exit {
-    Code(i32),
-    Signal(i32),
-}
-
-impl From<ExitStatus> for Exit {
-    fn from(status: ExitStatus) -> Self {
-        status.signal().map_or_else(|| Self::Code(status.code().unwrap_or_default()), Self::Signal)
-    }
-}
-
 /// How an operation ended.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct Ending {
@@ -78,6 +65,9 @@ pub(crate) struct FinalState {
     /// The values of the Redis keys that are compared, and that exist.
     pub keys: Vec<(KeyId, Value)>,
     pub expired_keys: BTreeSet<Vec<u8>>,
+    /// The ports of the applications and of their proxies.
+    #[serde(default)]
+    pub ports: BTreeSet<u16>,
     /// The Redis keys in which a job still waits for its time.
     #[serde(default)]
     pub delay_queues: BTreeSet<String>,

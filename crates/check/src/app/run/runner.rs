@@ -16,7 +16,8 @@ use crate::{
         run::{
             actors::{Actors, Conditions, OperationState, Performed},
             cast::Cast,
-            history::{self, Ending, Exit, FinalState, Run},
+            exit::Exit,
+            history::{self, Ending, FinalState, Run},
             ids::{Role, Slot},
             plan::{FaultKind, Plan, TracedStep},
             work_after_response::Background,
@@ -274,6 +275,7 @@ impl<'a> Runner<'a> {
         let mut state = FinalState {
             clock,
             calls,
+            ports: self.testbed.ports(),
             changes: self.testbed.changes().await?,
             violation: self.violation().await?,
             ..FinalState::default()

@@ -15,6 +15,7 @@ use crate::app::{
     },
     judge::{
         baseline::{Baseline, Confirmation},
+        blind_spot,
         evidence::{Entry, Examination},
         excuse::Excuse,
         gap::{self, Gap, Gaps},
@@ -217,7 +218,7 @@ impl<'a> PairResult<'a> {
         let confirmation = self.baseline.confirm(examination, &known);
         let excuse = match confirmation {
             Confirmation::Cleared(excuse) => {
-                gap::add_of_comparison(&mut self.gaps, &self.baseline, &run.outcome);
+                blind_spot::add_of_pass(&mut self.gaps, &self.baseline, run);
                 excuse
             }
             _ => None,
@@ -288,6 +289,7 @@ impl<'a> PairResult<'a> {
     pub(crate) fn gaps(&self, testbed: &TestbedFacts) -> Gaps {
         let mut gaps = self.gaps.clone();
         gap::add_of_baseline(&mut gaps, &self.baseline, &testbed.background_tables);
+        blind_spot::add_of_baseline(&mut gaps, &self.baseline);
         let missing = self.missing_schedules().into_iter().filter(|(_, count)| *count > 0);
         gaps.extend(missing.map(|(gap, _)| (gap, BTreeSet::new())));
         gaps

@@ -14,6 +14,9 @@ pub(crate) struct Catalog {
     pub routines: BTreeSet<String>,
     /// The procedures that may commit. In MySQL, that is each one that writes outside a transaction.
     pub committing: BTreeSet<String>,
+    /// The stored routines with several statements that update, delete or lock rows.
+    #[serde(default)]
+    pub compound: BTreeSet<String>,
     /// The tables with a trigger or a rule.
     pub triggered: BTreeSet<String>,
     /// The deferrable triggers of each table, quoted for SQL.
@@ -35,6 +38,7 @@ impl Catalog {
             "indirect" => drop(self.indirect.insert(name)),
             "routine" => drop(self.routines.insert(name)),
             "committing" => drop(self.committing.insert(name)),
+            "compound" => drop(self.compound.insert(name)),
             "triggered" => drop(self.triggered.insert(name)),
             "deferred" => drop(self.deferred.entry(name).or_default().insert(other.to_owned())),
             "cascading" => drop(self.cascading.insert(name)),

@@ -23,10 +23,11 @@ use crate::{
 };
 
 /// Redis commands that do not write.
-const REDIS_READS: &str = "DBSIZE EXISTS GET GETBIT GETRANGE HEXISTS HGET HGETALL HKEYS HLEN HMGET \
-    HVALS KEYS LINDEX LLEN LPOS LRANGE MGET PFCOUNT PTTL SCAN SCARD SISMEMBER SMEMBERS SMISMEMBER \
-    STRLEN TIME TTL TYPE UNWATCH WATCH XLEN XRANGE ZCARD ZCOUNT ZRANGE ZRANGEBYSCORE ZRANK \
-    ZREVRANGE ZREVRANGEBYSCORE ZSCORE";
+const REDIS_READS: &str = "BITCOUNT DBSIZE EXISTS GET GETBIT GETEX GETRANGE HEXISTS HGET HGETALL \
+    HKEYS HLEN HMGET HSCAN HVALS KEYS LINDEX LLEN LPOS LRANGE MGET PFCOUNT PTTL SCAN SCARD \
+    SISMEMBER SMEMBERS SMISMEMBER SRANDMEMBER SSCAN STRLEN TIME TTL TYPE UNWATCH WATCH XLEN XRANGE \
+    XREVRANGE ZCARD ZCOUNT ZMSCORE ZRANGE ZRANGEBYSCORE ZRANK ZREVRANGE ZREVRANGEBYSCORE ZREVRANK \
+    ZSCAN ZSCORE";
 /// All of Redis is one resource, because a script may use any key.
 const REDIS: &str = "Redis keys";
 const STUB: &str = "outside calls";
@@ -84,6 +85,8 @@ pub(crate) struct Statement {
     pub script_hash: Option<String>,
     pub footprint: Footprint,
     pub interior: Interior,
+    /// Whether it calls a stored routine that takes several locks, between which it cannot be paused.
+    pub calls_compound_routine: bool,
     /// Whether the undo log would miss it, or change what it does.
     pub defeats_undo_log: bool,
 }
@@ -149,6 +152,10 @@ impl Statement {
             tables: names.filter(|name| catalog.tables.contains(*name)).cloned().collect(),
             target: parts.iter().find_map(|words| target(words, catalog)).cloned(),
             clauses: main.map(|(sql, it)| sql.clauses(&it.1)).unwrap_or_default(),
+            calls_compound_routine: parts
+                .iter()
+                .flatten()
+                .any(|word| word.is_call && catalog.compound.contains(&word.name)),
             defeats_undo_log: parts.iter().any(|it| defeats_undo_log(it, dialect, catalog)),
             ..Self::default()
         };

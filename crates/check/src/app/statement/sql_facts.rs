@@ -119,6 +119,8 @@ pub(crate) struct SqlFacts {
     pub lock: Option<Lock>,
     pub is_shared_lock: bool,
     pub if_locked: IfLocked,
+    /// Whether it sends a PostgreSQL notification.
+    pub notifies: bool,
     pub is_rollback: bool,
     /// Whether it is a `ROLLBACK TO`.
     pub has_savepoint: bool,
@@ -169,6 +171,7 @@ impl SqlFacts {
             lock,
             is_shared_lock: is_shared_row || function.is_some_and(|name| name.ends_with("_shared")),
             if_locked,
+            notifies: begins(&["notify"]) || words().any(is_notify_function),
             is_rollback: begins(&["rollback", "abort"]),
             has_savepoint: begins(&["rollback"]) && has("to"),
             is_definition: begins(&["create", "alter", "drop", "rename"]),
@@ -279,6 +282,10 @@ fn is_lock_function(Word { name, is_call, .. }: &Word) -> bool {
             || of_mysql.contains(&name.as_str()))
 }
 
+fn is_notify_function(word: &Word) -> bool {
+    word.is_call && word.name == "pg_notify"
+}
+
 fn is_large_object_function(word: &Word) -> bool {
     let names = ["creat", "create", "from_bytea", "get", "import", "open", "put", "unlink"];
     word.is_call && word.name.strip_prefix("lo_").is_some_and(|name| names.contains(&name))
@@ -310,7 +317,9 @@ pub(super) fn classify(words: &[Word], catalog: &Catalog) -> Kind {
         first if SESSION_COMMANDS.contains(&first) => Kind::Incidental,
         "select" | "with" => {
             let locks_rows = ["for update", "key update", "for share", "key share", "share mode"];
-            if words.iter().any(|word| is_lock_function(word) || is_large_object_function(word)) {
+            if words.iter().any(|word| {
+                is_lock_function(word) || is_large_object_function(word) || is_notify_function(word)
+            }) {
                 Kind::Write
             } else if reads_catalog && !catalog.is_mutable {
                 Kind::Incidental

@@ -87,6 +87,7 @@ pub(crate) struct Clauses {
     pub equalities: Vec<String>,
     /// Whether there is another kind of condition, such as a range.
     pub has_other_filter: bool,
+    pub has_range: bool,
     /// The `SET` list of an update or an upsert.
     pub assignments: Vec<Assignment>,
 }
@@ -183,6 +184,9 @@ impl<'a> Sql<'a> {
         Clauses {
             values: values(tokens),
             filter_values: values(filter),
+            has_range: filter
+                .iter()
+                .any(|token| ["<", ">", "between"].iter().any(|it| token.is(it))),
             has_other_filter: operators.any(|(_, it)| others.iter().any(|other| it.is(other)))
                 || !filter.is_empty() && equalities.len() <= conjunctions,
             equalities,

@@ -302,6 +302,14 @@ impl<'a> Testbed<'a> {
         Identity { at: self.addresses[&slot], buyer: slot.buyer(), token: None }
     }
 
+    pub(crate) fn ports(&self) -> BTreeSet<u16> {
+        let addresses = self
+            .addresses
+            .values()
+            .flat_map(|at| [at.app, at.database, at.redis, at.smtp, at.stub]);
+        addresses.chain(self.relays.values().copied()).map(|address| address.port()).collect()
+    }
+
     pub(crate) fn gate(&self) -> &Gate {
         &self.commands.gate
     }

@@ -79,6 +79,14 @@ impl Uncompared {
     }
 }
 
+/// A cell that matches more than one value, and is not tied to any other cell.
+pub(crate) struct LooseCell<'a> {
+    pub table: &'a str,
+    pub column: &'a str,
+    /// Whether it is the time of the run, and not one that was computed.
+    pub is_present_time: bool,
+}
+
 impl Pattern {
     /// `None` if the runs changed different numbers of rows, or different columns.
     pub(crate) fn learn(samples: &[Sample<'_>]) -> Option<Self> {
@@ -156,6 +164,17 @@ impl Pattern {
         let cells =
             self.cells().filter(|(.., it)| it.variety() > 0 && it.is_compared(&self.variables));
         cells.map(|(record, column, _)| format!("{}.{column}", record.name))
+    }
+
+    pub(crate) fn loose_cells(&self) -> impl Iterator<Item = LooseCell<'_>> {
+        let cells = self.cells().filter(|(record, column, shape)| {
+            !record.key.contains(column) && shape.is_loose(&self.variables)
+        });
+        cells.map(|(record, column, shape)| LooseCell {
+            table: &record.name,
+            column,
+            is_present_time: shape.is_present_time(),
+        })
     }
 
     pub(crate) fn uncompared(&self) -> impl Iterator<Item = Uncompared> {

@@ -1,6 +1,9 @@
 //! One row that a run changed, one outside call that it made, or one reply that it gave.
 
-use std::{collections::BTreeMap, iter};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    iter, mem,
+};
 
 use serde::Serialize;
 use serde_json::{Map, Value};
@@ -14,7 +17,7 @@ use crate::app::{
 
 /// How many encodings are unwrapped, one inside the other.
 const ENCODINGS_MAX: usize = 4;
-/// Every process has a port of its own, which it may put into a link.
+
 const LOOPBACK: [&str; 2] = ["127.0.0.1:", "localhost:"];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -121,15 +124,30 @@ fn of_row(table: &Table, row: &Row, ignored: &Ignored) -> Record {
 }
 
 pub(crate) fn of_calls(calls: &[Call], ignored: &Ignored) -> Vec<Record> {
-    let record = |call: &Call| {
+    let record = |(index, call): (usize, &Call)| {
         let source = if call.channel == Channel::Email { Source::Email } else { Source::Call };
         let members = call.content.as_object().into_iter().flatten();
         let members = members.filter(|(name, _)| !ignored.has_column(&call.name, name));
-        let fields = members.map(|(name, value)| (name.clone(), normalized(value))).collect();
+        let mut fields: Map<String, Value> =
+            members.map(|(name, value)| (name.clone(), normalized(value))).collect();
+        if calls.iter().filter(|other| overwrite_each_other(call, other)).count() > 1 {
+            let is_last = !calls[index + 1..].iter().any(|later| overwrite_each_other(call, later));
+            fields.insert(
+                "the order".to_owned(),
+                Value::from(if is_last { "last" } else { "earlier" }),
+            );
+        }
         let has_idempotency_key = call.idempotency_key.is_some();
         Record { has_idempotency_key, ..Record::new(source, &call.name, fields) }
     };
-    calls.iter().filter(|call| !ignored.has(&call.name)).map(record).collect()
+    calls.iter().enumerate().filter(|(_, call)| !ignored.has(&call.name)).map(record).collect()
+}
+
+/// Whether two calls set the state of one resource, so that the later one wins.
+fn overwrite_each_other(one: &Call, other: &Call) -> bool {
+    let is_update =
+        one.name.starts_with("PUT ") || one.name.starts_with("PATCH ") || one.name.ends_with("/*");
+    is_update && one.name == other.name && one.content["path"] == other.content["path"]
 }
 
 /// A text as a value whose leaves are texts. JSON is parsed, so that each member varies on its own.
@@ -139,7 +157,7 @@ pub(crate) fn parse(text: &str) -> Value {
         .last();
     let text = decoded.as_deref().unwrap_or(text);
     let json = text.starts_with(['{', '[']).then(|| serde_json::from_str(text).ok()).flatten();
-    json.map_or_else(|| Value::String(without_ports(text)), |it| normalized(&it))
+    json.map_or_else(|| Value::String(text.to_owned()), |it| normalized(&it))
 }
 
 pub(crate) fn normalized(json: &Value) -> Value {
@@ -156,15 +174,32 @@ pub(crate) fn normalized(json: &Value) -> Value {
     }
 }
 
-fn without_ports(text: &str) -> String {
-    LOOPBACK.iter().fold(text.to_owned(), |text, host| {
-        let mut parts = text.split(host);
-        let first = parts.next().unwrap_or_default().to_owned();
-        let rest = parts.map(|it| {
-            format!("{host}PORT{}", it.trim_start_matches(|it: char| it.is_ascii_digit()))
-        });
-        first + &rest.collect::<String>()
-    })
+/// Every process has ports of its own, which it may put into a link.
+pub(crate) fn erase_ports(value: &mut Value, ports: &BTreeSet<u16>) {
+    match value {
+        Value::Array(items) => items.iter_mut().for_each(|item| erase_ports(item, ports)),
+        Value::Object(members) => {
+            members.values_mut().for_each(|member| erase_ports(member, ports))
+        }
+        Value::String(text) => {
+            *text = LOOPBACK
+                .iter()
+                .fold(mem::take(text), |text, host| without_ports(&text, host, ports))
+        }
+        _ => {}
+    }
+}
+
+fn without_ports(text: &str, host: &str, ports: &BTreeSet<u16>) -> String {
+    let mut parts = text.split(host);
+    let first = parts.next().unwrap_or_default().to_owned();
+    let rest = parts.map(|part| {
+        let after_port = part.trim_start_matches(|it: char| it.is_ascii_digit());
+        let is_own =
+            part[..part.len() - after_port.len()].parse().is_ok_and(|port| ports.contains(&port));
+        if is_own { format!("{host}PORT{after_port}") } else { format!("{host}{part}") }
+    });
+    first + &rest.collect::<String>()
 }
 
 /// A value as one text.

@@ -317,6 +317,32 @@ impl Shape {
         }
     }
 
+    /// Whether a part of it varies, and is not tied to a value elsewhere.
+    pub(super) fn is_loose(&self, variables: &Variables) -> bool {
+        fn is_loose(token: &Token, variables: &Variables) -> bool {
+            match token {
+                Token::Literal(_) => false,
+                Token::Time { .. } => true,
+                Token::Numbers(parts) => parts.iter().any(|part| is_loose(part, variables)),
+                Token::Generated { at, .. } => !variables.is_tied(at.variable),
+            }
+        }
+        match self {
+            Self::Literal(_) => false,
+            Self::Object(members) => members.values().any(|member| member.is_loose(variables)),
+            Self::Array(items) => items.iter().any(|item| item.is_loose(variables)),
+            Self::Words(tokens) => tokens.iter().any(|token| is_loose(token, variables)),
+            Self::Opaque(at) => at.is_none_or(|at| !variables.is_tied(at.variable)),
+            Self::Outline(_) | Self::Any => true,
+        }
+    }
+
+    /// Whether it is only a time during its run.
+    pub(super) fn is_present_time(&self) -> bool {
+        let Self::Words(tokens) = self else { return false };
+        matches!(tokens[..], [Token::Time { offset, tolerance }] if offset.abs() <= tolerance)
+    }
+
     /// Whether a wrong value in any part of it would be noticed.
     pub(super) fn is_compared(&self, variables: &Variables) -> bool {
         fn all_compared(tokens: &[Token], variables: &Variables) -> bool {
@@ -371,7 +397,7 @@ impl<'a> ValuePattern<'a> {
         let mut variables = Variables::default();
         let shape = Learner { clocks: &clocks, variables: &mut variables, is_in_key: false }
             .learn(&values, "");
-        variables.find_identifiers();
+        // No identifiers are found, because nothing ties a generated value here to the rows.
         Some(Self { shape, variables, sample })
     }
 

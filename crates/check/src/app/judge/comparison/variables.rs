@@ -77,6 +77,11 @@ impl Variables {
         self.is_identifier(variable) && (*occurrences > 1 || samples[0].len() <= OPAQUE_LENGTH)
     }
 
+    /// Whether it must equal a value elsewhere, as a foreign key must.
+    pub(super) fn is_tied(&self, variable: usize) -> bool {
+        self.is_identifier(variable) && self.all[variable].occurrences > 1
+    }
+
     /// Whether a key has repeated between runs, so that chance and not a sequence chooses it.
     pub(super) fn has_random_key(&self) -> bool {
         let is_unordered = |it: Vec<i128>| !it.is_sorted_by(|one, next| one < next);

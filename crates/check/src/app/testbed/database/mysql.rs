@@ -72,6 +72,10 @@ const QUERIES: Queries = Queries {
          WHERE LOWER(routine_definition) REGEXP 'insert|update|delete|replace|call|execute'
            AND routine_schema",
         in_scope!(),
+        "; SELECT 'compound', routine_name, '' FROM information_schema.routines
+        WHERE LOWER(routine_definition) REGEXP '(?s)(update|delete) .*(update|delete) '
+          AND routine_schema",
+        in_scope!(),
         "; SELECT 'triggered', event_object_table, '' FROM information_schema.triggers
          WHERE trigger_name NOT LIKE 'locklab_undo%';
          SELECT 'neighbour', referenced_table_name, table_name

@@ -81,7 +81,9 @@ const QUERIES: Queries = Queries {
            UNION SELECT 'routine', proname, '', pronamespace FROM pg_proc WHERE provolatile = 'v'
            UNION SELECT 'committing', proname, '', pronamespace FROM pg_proc
            WHERE prokind = 'p' AND prosrc ~* '\\m(commit|rollback|call)\\M'
-           UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
+           UNION SELECT 'compound', proname, '', pronamespace FROM pg_proc
+              WHERE prosrc ~* '\\m(update|delete)\\M.*\\m(update|delete)\\M'
+            UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
            WHERE relkind <> 'v' AND relhasrules OR EXISTS (SELECT FROM pg_trigger
              WHERE tgrelid = c.oid AND NOT tgisinternal AND tgname !~ '^locklab_undo')
            UNION SELECT 'deferred', relname, format('%I.%I', nspname, tgname), relnamespace
