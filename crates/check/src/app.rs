@@ -11,6 +11,8 @@
 //!   verdict.
 //! - Before a finding is reported, the serial runs are repeated, and the finding is replayed.
 //! - A fix is called verified only after a search with it.
+//! - Whatever a pass has not seen is a *gap*, and whatever it has forgiven an *excuse*. Both are
+//!   in the report.
 //! - No operation runs until the setup has used the test database.
 
 mod diagnosis;

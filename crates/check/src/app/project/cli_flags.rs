@@ -83,7 +83,7 @@ pub struct CheckAppArgs {
     pub(crate) prepare: Option<OsString>,
 
     /// Also check that running the operation twice equals running it once, even if the first run
-    /// crashes or loses a reply
+    /// crashes or loses a reply, and that it reports no success after a database error
     #[arg(long)]
     pub(crate) idempotent: bool,
 
@@ -129,7 +129,7 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "METHOD PATH JSON")]
     pub(crate) stub_reply: Vec<StubReply>,
 
-    /// Fail on warnings and notes, and do not pass unless every single pause has run
+    /// Fail on warnings and notes, and do not pass with a gap, such as a single pause that did not run
     #[arg(long)]
     pub(crate) strict: bool,
 

@@ -53,6 +53,8 @@ pub(crate) struct Client {
     pub blocked: usize,
     /// Whether its worker has taken a job, and may still be running it. It fetches no other meanwhile.
     pub has_job: bool,
+    /// The hash of the script that took that job, until the job sends its first step.
+    unstarted_job: Option<String>,
     /// The queues on which its worker has a blocking fetch at Redis.
     awaited_queues: BTreeSet<Queues>,
     /// Whether its operation's `prepare` runs, whose statements are neither held nor idle.
@@ -116,6 +118,8 @@ pub(crate) struct Traffic {
     /// The labels that the idle applications repeat. They are never held.
     pub background: BTreeSet<Label>,
     pub polls: Polls,
+    /// What Redis answers to each of the workers' scripts if there is no job, by hash.
+    empty_replies: BTreeMap<String, Vec<u8>>,
     /// Counts the transactions.
     transactions: usize,
     /// How many clients have logged in to the database.
@@ -288,8 +292,36 @@ impl Gate {
         self.update(|traffic| traffic.clients[slot].awaited_queues.remove(queues));
     }
 
-    pub(crate) fn set_has_job(&self, slot: Slot, has_job: bool) {
-        self.update(|traffic| traffic.clients[slot].has_job = has_job);
+    /// `script` is the hash of the script that has taken the job, if one did.
+    pub(super) fn begin_job(&self, slot: Slot, script: Option<String>) {
+        self.update(|traffic| {
+            traffic.clients[slot].has_job = true;
+            traffic.clients[slot].unstarted_job = script;
+        });
+    }
+
+    pub(crate) fn end_job(&self, slot: Slot) {
+        self.update(|traffic| {
+            traffic.clients[slot].has_job = false;
+            traffic.clients[slot].unstarted_job = None;
+        });
+    }
+
+    pub(super) fn keep_empty_reply(&self, script: &str, reply: &[u8]) {
+        self.update_silently(|traffic| {
+            if traffic.polls.labels.is_empty() {
+                traffic.empty_replies.insert(script.to_owned(), reply.to_owned());
+            }
+        });
+    }
+
+    /// The reply to give instead of holding a script. BullMQ starts no job until it has fetched as
+    /// many as it can run, or is told that there are no more.
+    pub(super) fn empty_reply(&self, slot: Slot, script: &str) -> Option<Vec<u8>> {
+        let traffic = self.borrow();
+        let client = &traffic.clients[slot];
+        let is_prefetch = client.is_scheduled && client.unstarted_job.as_deref() == Some(script);
+        traffic.empty_replies.get(script).filter(|_| is_prefetch).cloned()
     }
 }
 
@@ -314,10 +346,8 @@ impl Gate {
 
     /// Holds the statements of a slot from now on.
     pub(crate) fn schedule(&self, slot: Slot) {
-        self.update(|traffic| {
-            traffic.clients[slot].is_scheduled = true;
-            traffic.clients[slot].has_job = false;
-        });
+        self.end_job(slot);
+        self.update(|traffic| traffic.clients[slot].is_scheduled = true);
     }
 
     /// Stops holding the statements of a slot, unless it has a step in progress, or a transaction that
@@ -541,6 +571,9 @@ impl Traffic {
             && (self.polls.labels.contains(&self.polls.label_of(&step.statement))
                 || step.statement.is_blocking());
         step.request = self.exchanges.iter().rposition(|it| it.slot == step.slot);
+        if !step.is_poll {
+            self.clients[step.slot].unstarted_job = None;
+        }
         let mut pending = self.steps.iter().filter(|other| other.stage < Stage::Delivered);
         step.overlaps_job = is_worker && pending.any(|other| step.collides_with(other));
         self.steps.push(step);

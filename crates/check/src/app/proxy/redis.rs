@@ -9,10 +9,7 @@ use tokio::{
 use crate::{
     app::{
         proxy::{gate::REJECTION, session::Session, socket::MESSAGE_MAX},
-        run::{
-            ids::Slot,
-            step::{SessionId, Tampering},
-        },
+        run::step::{SessionId, Tampering},
         statement::{parsed::Statement, reply::Reply},
     },
     engine::{
@@ -53,8 +50,16 @@ pub(super) async fn relay(
         }
         let is_exec = command.name == "EXEC";
         let statement = link.step(command).map(|it| Statement::redis(&it));
-        let is_fetch =
-            is_blocking && statement.is_some() && session.slot.is_some_and(Slot::is_worker);
+        let worker = session.slot.filter(|slot| slot.is_worker());
+        let worker_script = worker.zip(statement.as_ref().and_then(|it| it.script_hash.clone()));
+        if let Some(reply) = worker_script
+            .as_ref()
+            .and_then(|(slot, script)| session.gate.empty_reply(*slot, script))
+        {
+            link.client.send(&reply).await;
+            continue;
+        }
+        let is_fetch = is_blocking && statement.is_some() && worker.is_some();
         match blocking_timeout(&frame.value).filter(|_| is_fetch) {
             None => session.hold(statement).await?,
             Some(timeout) => {
@@ -80,6 +85,9 @@ pub(super) async fn relay(
         let summary = resp::words(&response.value).join(" ");
         let is_error = matches!(response.value, Value::ServerError(_));
         let reply = if is_error { Reply::error(&summary, None) } else { Reply::Value(summary) };
+        if let Some((_, script)) = worker_script.filter(|_| reply.is_empty()) {
+            session.gate.keep_empty_reply(&script, &response.bytes);
+        }
         session.finish(reply, false).await?;
         link.client.send(&response.bytes).await;
     }

@@ -43,6 +43,8 @@ pub(crate) struct Session {
     idle_label: Option<Label>,
     /// Whether the statement in progress may give a worker a job.
     is_claim: bool,
+    /// The hash of that statement, if it is a Redis script.
+    script: Option<String>,
     /// The queues of its blocking fetch, while that is at Redis.
     fetch: Option<Queues>,
 }
@@ -64,6 +66,7 @@ impl Session {
             step: None,
             idle_label: None,
             is_claim: false,
+            script: None,
             fetch: None,
         }
     }
@@ -131,6 +134,7 @@ impl Session {
             let polls = &self.gate.borrow().polls;
             polls.claims.contains(&polls.label_of(&statement))
         };
+        self.script.clone_from(&statement.script_hash);
         let queues = (is_blocking && slot.is_worker())
             .then(|| statement.clauses.values.iter().cloned().collect());
         let step = Step {
@@ -214,7 +218,7 @@ impl Session {
         let is_claim = mem::take(&mut self.is_claim);
         if let Some(slot) = self.slot.filter(|_| is_claim && !reply.is_empty() && !reply.is_error())
         {
-            self.gate.set_has_job(slot, true);
+            self.gate.begin_job(slot, self.script.take());
         }
         let has_found_no_job = self.end_fetch() && reply.is_empty();
         self.count_transaction(in_transaction && (self.has_steps || self.is_pausable()));

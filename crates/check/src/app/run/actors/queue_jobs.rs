@@ -57,7 +57,7 @@ impl Actors<'_, '_> {
             let is_quiet = since.elapsed() >= self.timing.idle() + waits::BUSY_POLLING;
             if has_job && (sleep >= self.timing.idle() || is_quiet) {
                 // Its job has ended. It is idle only if it now finds no other.
-                self.testbed.gate().set_has_job(slot, false);
+                self.testbed.gate().end_job(slot);
                 has_job = false;
                 since = Instant::now();
                 sleep = Duration::ZERO;
