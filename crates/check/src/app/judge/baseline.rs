@@ -165,11 +165,13 @@ impl<'a> Baseline<'a> {
         let Examination { run, replays, controls, has_late_job, .. } = examination;
         let mut harms = self.harms(run);
         if harms.is_empty() {
-            // A run without a pause has no rival, so there is nothing to forgive.
-            let is_concurrent = !run.plan.pauses.is_empty();
-            return Confirmation::Cleared(
-                is_concurrent.then(|| Excuse::of(&self.judge, run)).flatten(),
-            );
+            return Confirmation::Cleared(match run.fault {
+                _ if !run.plan.pauses.is_empty() => Excuse::of(&self.judge, run),
+                Some(fault) if fault.kind != FaultKind::WriteError => {
+                    Excuse::of_retry(self.alone(Role::A), run)
+                }
+                _ => None,
+            });
         }
         harms.retain(|harm| !harm.is_covered_by(known.iter().copied()));
         let Some(worst) = harms.first() else { return Confirmation::Known };

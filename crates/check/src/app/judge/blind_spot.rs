@@ -1,39 +1,32 @@
 //! What a schedule that has passed may have done wrong all the same, because the comparison cannot
 //! see it. Each is a gap.
 
+use std::collections::BTreeSet;
+
 use crate::{
     app::{
         diagnosis::stack_trace,
         judge::{
             baseline::Baseline,
             comparison::pattern::{LooseCell, Uncompared},
+            excuse::Excuse,
             gap::{self, Gap, Gaps},
             verdict_rules::Reference,
         },
-        run::{
-            history::Run,
-            ids::{Role, Slot},
-            step::Step,
-        },
-        statement::{
-            parsed::{Label, is_redis_read},
-            reply::Reply,
-            sql_facts::Kind,
-            sql_tokenizer::Clauses,
-        },
+        run::{history::Run, ids::Role, step::Step},
+        statement::{parsed::is_redis_read, reply::Reply, sql_facts::Kind, sql_tokenizer::Clauses},
         testbed::database::table,
     },
     engine::{redis_command::KeyId, text::shorten},
 };
 
-/// Redis commands whose effect adds up, and is not compared.
-const MESSAGE_COMMANDS: [&str; 11] = [
-    "APPEND", "DECR", "DECRBY", "HINCRBY", "INCR", "INCRBY", "LPUSH", "PUBLISH", "RPUSH", "XADD",
-    "ZINCRBY",
-];
-
 /// Adds the gaps of a schedule that has passed.
-pub(crate) fn add_of_pass(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
+pub(crate) fn add_of_pass(
+    gaps: &mut Gaps,
+    baseline: &Baseline<'_>,
+    run: &Run,
+    excuse: Option<Excuse>,
+) {
     let outcome = &run.outcome;
     let matching = baseline.judge.matching(outcome);
     if !matching.is_empty()
@@ -48,27 +41,27 @@ pub(crate) fn add_of_pass(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
     let is_new = |key: &&KeyId| {
         !matching.is_empty() && samples().all(|sample| !sample.keys.contains_key(*key))
     };
-    let keys = outcome.keys.keys().filter(is_new).filter(|key| is_shared_key(baseline, key));
+    let keys = outcome.keys.keys().filter(is_new).filter(|key| has_fixed_name(baseline, key));
     gap::add(
         gaps,
         Gap::UncomparedValue,
         keys.map(|key| format!("{}, which no serial run leaves", key_name(key))),
     );
     gap::add(gaps, Gap::UncomparedValue, loose_cells(&matching, run));
-    if !gaps.contains_key(&Gap::UncomparedEffect) {
-        gap::add(gaps, Gap::UncomparedEffect, extra_effect(baseline, run));
+    // Code that has met a conflict may send and print what no serial run does.
+    if excuse.is_none() {
+        gap::add(gaps, Gap::UncomparedEffect, baseline.judge.unusual_messages(outcome));
+        let expected: BTreeSet<&str> = baseline.serial.iter().flat_map(with_stack_trace).collect();
+        let unexpected = with_stack_trace(run).filter(|process| !expected.contains(process));
+        gap::add(gaps, Gap::LoggedError, unexpected.map(str::to_owned));
     }
-    let is_expected = |slot: &Slot| {
-        let mut logs = baseline.serial.iter().flat_map(|serial| &serial.logs);
-        let has_failed = slot.is_operation() && !outcome.succeeded.contains(&slot.role());
-        has_failed
-            || logs.any(|(other, log)| {
-                other.is_worker() == slot.is_worker() && stack_trace::has_trace(log)
-            })
-    };
-    let traces =
-        run.logs.iter().filter(|(slot, log)| stack_trace::has_trace(log) && !is_expected(slot));
-    gap::add(gaps, Gap::LoggedError, traces.map(|(slot, _)| slot.process_name().to_owned()));
+}
+
+/// The kinds of process that have printed a stack trace.
+fn with_stack_trace(run: &Run) -> impl Iterator<Item = &'static str> {
+    let logs = run.logs.iter().map(|(slot, log)| (slot.process_name(), log));
+    let outputs = logs.chain(run.endings.values().map(|ending| ("command", &ending.stderr)));
+    outputs.filter(|(_, output)| stack_trace::has_trace(output)).map(|(process, _)| process)
 }
 
 /// Adds the values that the operations read and write, and in which any value would pass.
@@ -87,7 +80,8 @@ pub(crate) fn add_of_baseline(gaps: &mut Gaps, baseline: &Baseline<'_>) {
         gap::add(
             gaps,
             Gap::UncomparedValue,
-            keys.filter(|key| is_shared_key(baseline, key)).map(key_name),
+            keys.filter(|key| has_fixed_name(baseline, key) && !is_lock(baseline, key))
+                .map(key_name),
         );
     }
 }
@@ -109,18 +103,26 @@ fn is_read_and_written(baseline: &Baseline<'_>, cell: &Uncompared) -> bool {
     (cell.row.is_some() || uses.clone().any(is_assigned)) && uses.any(is_read)
 }
 
-/// Whether both serial orders use a key, so that its name is not a generated one. A lock's token
-/// does not count, and neither do the keys of a worker's library.
-fn is_shared_key(baseline: &Baseline<'_>, (_, key): &KeyId) -> bool {
-    Role::OPERATIONS.into_iter().all(|first| {
-        let steps = baseline.starting_with(first).steps.iter().filter(|step| !step.is_poll);
-        let mut uses =
-            steps.filter(|step| step.statement.commands.iter().any(|(_, own)| own == key));
-        let is_read =
-            |step: &Step| step.statement.commands.iter().any(|(name, _)| is_redis_read(name));
-        let is_fill = |step: &Step| step.slot.is_operation() && !step.statement.is_script();
-        !uses.clone().any(|step| step.statement.is_redis_claim())
-            && uses.any(|step| is_read(step) || is_fill(step))
+/// Whether both serial orders use a key, so that its name is not a generated one. The keys that a
+/// worker's library only writes do not count.
+fn has_fixed_name(baseline: &Baseline<'_>, (_, key): &KeyId) -> bool {
+    let uses_it = |step: &Step| {
+        let is_relevant = |name: &str| step.slot.is_operation() || is_redis_read(name);
+        !step.is_poll
+            && step.statement.commands.iter().any(|(name, own)| own == key && is_relevant(name))
+    };
+    Role::OPERATIONS
+        .into_iter()
+        .all(|first| baseline.starting_with(first).steps.iter().any(uses_it))
+}
+
+/// Whether a key is claimed and never read, so that its value is only a token.
+fn is_lock(baseline: &Baseline<'_>, (_, key): &KeyId) -> bool {
+    let steps = baseline.serial.iter().flat_map(|run| &run.steps);
+    let mut uses = steps.filter(|step| step.statement.commands.iter().any(|(_, own)| own == key));
+    uses.all(|step| {
+        step.written_keys().next().is_some()
+            && (step.statement.is_redis_claim() || !step.has_effect())
     })
 }
 
@@ -174,8 +176,16 @@ fn writes_after_stale_reads(run: &Run) -> Vec<(&Step, &Step)> {
         let reads = &read.statement.footprint.reads;
         let is_missed = |&&(time, committed_at): &&(usize, usize)| {
             let written = &steps[time].statement.footprint.writes;
+            // The reader may also find a row by one column, and write it by another.
+            let is_rewritten = steps[read_at..].iter().any(|own| {
+                own.slot == read.slot
+                    && own.statement.may_change()
+                    && own.statement.footprint.writes.shares_key(written)
+            });
             let overlaps = reads.shares_key(written)
-                || read.statement.clauses.has_range && reads.shares_resource(written);
+                || reads.shares_resource(written)
+                    && (read.statement.clauses.has_range
+                        || is_rewritten && !steps[time].statement.is_insert());
             steps[time].slot != read.slot && committed_at > read_at && overlaps
         };
         let Some(stale_at) =
@@ -189,33 +199,4 @@ fn writes_after_stale_reads(run: &Run) -> Vec<(&Step, &Step)> {
         pairs.extend(own.map(|(time, _)| (*read, steps[*time])));
     }
     pairs
-}
-
-/// A step whose effect is not compared, and that a schedule made more often than any serial run.
-fn extra_effect(baseline: &Baseline<'_>, run: &Run) -> Option<String> {
-    fn effects(run: &Run) -> impl Iterator<Item = &Step> {
-        run.steps.iter().filter(|step| match step.statement.kind {
-            Kind::Call => step.reply == Reply::Done,
-            Kind::Redis => {
-                let is_message =
-                    |(name, _): &(String, Vec<u8>)| MESSAGE_COMMANDS.contains(&name.as_str());
-                let is_script = step.statement.is_script() && step.has_effect();
-                // A worker's jobs show in the rows, and its library's commands vary.
-                step.slot.is_operation()
-                    && (is_script || step.statement.commands.iter().any(is_message))
-            }
-            _ => step.statement.facts.notifies && !run.is_rolled_back(step),
-        })
-    }
-    let count = |run: &Run, label: Label| {
-        effects(run).filter(|step| step.statement.label() == label).count()
-    };
-    let is_extra = |step: &&Step| {
-        let label = step.statement.label();
-        // Only code that has met a conflict sends what no serial run does, such as a wake-up.
-        let most =
-            baseline.serial.iter().map(|serial| count(serial, label)).max().unwrap_or_default();
-        count(run, label) > most && (most > 0 || run.outcome.contended.is_empty())
-    };
-    effects(run).find(is_extra).map(|step| step.statement.text.clone())
 }

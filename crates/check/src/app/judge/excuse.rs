@@ -55,6 +55,12 @@ pub(crate) enum Excuse {
 }
 
 impl Excuse {
+    /// What the judge has forgiven in a retry after a fault, which leaves the rows of one run.
+    pub(crate) fn of_retry(once: &Run, retry: &Run) -> Option<Self> {
+        // A key with a generated name has another one in the retry, but they are equally many.
+        (retry.outcome.keys.len() < once.outcome.keys.len()).then_some(Self::CacheMiss)
+    }
+
     /// What the judge has forgiven in an outcome in which it sees no harm.
     pub(crate) fn of(judge: &Judge, run: &Run) -> Option<Self> {
         let outcome = &run.outcome;

@@ -37,9 +37,9 @@ pub(crate) enum Gap {
     /// The idle application repeats a statement on a table that operations write.
     BackgroundStatement,
     UncomparedValue,
-    /// A schedule sent more messages, increments or outside lookups than any serial run.
+    /// A schedule sent other messages, increments or outside lookups than any serial run.
     UncomparedEffect,
-    /// A schedule printed a stack trace, although its operations succeeded.
+    /// A schedule printed a stack trace that no serial run has.
     LoggedError,
     /// An idempotent operation responds before it has stored anything.
     WriteAfterResponse,

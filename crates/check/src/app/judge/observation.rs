@@ -1,6 +1,9 @@
 //! Reads from the steps and the output of a run how each operation fared.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    slice,
+};
 
 use serde_json::{Map, Value};
 
@@ -20,14 +23,26 @@ use crate::{
             ids::{Role, Slot},
             step::Step,
         },
-        statement::{parsed::is_redis_read, reply::Conflict},
+        statement::{
+            parsed::is_redis_read,
+            reply::{Conflict, Reply},
+            sql_facts::Kind,
+        },
     },
-    engine::redis_command::KeyId,
+    engine::redis_command::{self, KeyId},
 };
 
 /// The signals by which a program crashes: ILL, TRAP, ABRT, BUS, FPE and SEGV. A shell adds 128.
 const CRASH_SIGNALS: [i32; 6] = [4, 5, 6, 7, 8, 11];
-pub(super) const PLAIN_SETS: [&str; 6] = ["SET", "SETEX", "PSETEX", "MSET", "HSET", "HMSET"];
+pub(super) const PLAIN_SETS: [&str; 11] = [
+    "GETSET", "HMSET", "HSET", "HSETNX", "LSET", "MSET", "PSETEX", "SET", "SETEX", "SETRANGE",
+    "ZADD",
+];
+/// Redis commands whose effect adds up, or that only another program receives.
+const MESSAGE_COMMANDS: [&str; 12] = [
+    "APPEND", "DECR", "DECRBY", "HINCRBY", "INCR", "INCRBY", "LPUSH", "PUBLISH", "RPUSH",
+    "SPUBLISH", "XADD", "ZINCRBY",
+];
 
 /// Derives the outcome of a run from what it recorded.
 pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
@@ -37,6 +52,7 @@ pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
         records: [record::of_rows(changes, ignored), record::of_calls(calls, ignored)].concat(),
         keys: keys.iter().map(|(key, value)| (key.clone(), record::normalized(value))).collect(),
         violation: violation.clone(),
+        messages: run.steps.iter().filter_map(|step| message(run, step)).collect(),
         has_expired_lease: has_shared_lease(run, expired_keys),
 
         ..Outcome::default()
@@ -72,6 +88,38 @@ pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
         .for_each(|value| record::erase_ports(value, &run.state.ports));
     run.outcome = outcome;
     run.outcome.has_deadlock = run.conflicts().contains(&Conflict::Deadlock);
+}
+
+/// A step as a record, if its effect shows in neither the rows, the outside calls nor the keys.
+fn message(run: &Run, step: &Step) -> Option<Record> {
+    let statement = &step.statement;
+    let (name, values): (String, &[String]) = match statement.kind {
+        _ if step.is_poll || step.reply.is_error() => return None,
+        Kind::Call if step.reply == Reply::Done => {
+            (statement.call_name()?.to_owned(), slice::from_ref(&statement.text))
+        }
+        Kind::Redis => {
+            let is_message = |name: &str| match step.slot.is_worker() {
+                // A worker's library keeps its books with the other commands, at its own pace.
+                true => name.ends_with("PUBLISH"),
+                false => {
+                    MESSAGE_COMMANDS.contains(&name)
+                        || redis_command::is_script(name) && step.has_effect()
+                }
+            };
+            let (name, _) = statement.commands.iter().find(|(name, _)| is_message(name))?;
+            // The arguments of a script or a transaction are mostly tokens.
+            let is_plain = statement.commands.len() == 1 && !statement.is_script();
+            let name = if statement.is_script() { "a Redis script" } else { name };
+            (name.to_owned(), if is_plain { &statement.clauses.values } else { &[] })
+        }
+        _ if run.is_rolled_back(step) => return None,
+        _ if statement.facts.notifies => ("NOTIFY".to_owned(), &statement.clauses.values),
+        _ if statement.may_notify && !step.is_void_write() => ("NOTIFY".to_owned(), &[]),
+        _ => return None,
+    };
+    let values = values.iter().map(|value| record::parse(value)).collect();
+    Some(Record::new(Source::Call, &name, Map::from_iter([("values".to_owned(), values)])))
 }
 
 /// The response to an operation's last request, or else its standard output.

@@ -54,6 +54,9 @@ pub(crate) struct Outcome {
     pub timed_out: BTreeSet<Role>,
     /// The changed rows, the outside calls, and the reply of each operation that succeeded.
     pub records: Vec<Record>,
+    /// Notifications, published messages, increments and outside lookups. Correct code may send
+    /// others under contention, so a difference is only a gap.
+    pub messages: Vec<Record>,
     /// The Redis keys that operations set, and that still exist.
     pub keys: BTreeMap<KeyId, Value>,
     pub violation: Option<Violation>,
@@ -66,6 +69,10 @@ pub(crate) struct Outcome {
 impl Outcome {
     pub(crate) fn sample(&self) -> Sample<'_> {
         Sample { records: &self.records, clock: self.clock }
+    }
+
+    pub(crate) fn message_sample(&self) -> Sample<'_> {
+        Sample { records: &self.messages, clock: self.clock }
     }
 
     /// The rows and the outside calls.

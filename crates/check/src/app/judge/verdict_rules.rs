@@ -5,6 +5,8 @@ mod tests;
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use serde_json::Value;
+
 use crate::{
     app::{
         judge::{
@@ -169,6 +171,24 @@ impl Judge {
         self.peers(outcome).filter(|it| it.pattern.matches(outcome.sample(), false)).collect()
     }
 
+    /// The names of the messages in which an outcome differs from every serial run with its rows.
+    pub(crate) fn unusual_messages(&self, outcome: &Outcome) -> Vec<String> {
+        let differences = self.matching(outcome).into_iter().map(|reference| {
+            let samples: Vec<Sample<'_>> =
+                reference.samples.iter().map(Outcome::message_sample).collect();
+            // Without a pattern, their number varies even without concurrency.
+            let pattern =
+                Pattern::learn(&samples).filter(|it| !it.matches(outcome.message_sample(), true));
+            pattern.map(|it| it.differences(outcome.message_sample(), false)).unwrap_or_default()
+        });
+        differences
+            .min_by_key(Vec::len)
+            .into_iter()
+            .flatten()
+            .map(|difference| difference.name)
+            .collect()
+    }
+
     /// The errors of an outcome that no serial run has.
     pub(crate) fn new_errors(&self, outcome: &Outcome) -> BTreeMap<Role, UnhandledError> {
         let mut errors = outcome.errors.clone();
@@ -257,8 +277,10 @@ impl Judge {
                 .iter()
                 .filter(|it| it.plan.order.contains(&Role::A) && !it.is_complete())
         };
-        if once().any(|it| it.pattern.matches(outcome.sample(), false)) {
-            return None;
+        let matching: Vec<&Reference> =
+            once().filter(|it| it.pattern.matches(outcome.sample(), false)).collect();
+        if !matching.is_empty() {
+            return stale_cache(outcome, &matching).filter(|_| has_fault);
         }
         let harms = once().map(|reference| {
             let mut differences = reference.pattern.differences(outcome.sample(), false);
@@ -322,27 +344,30 @@ impl Judge {
     }
 }
 
-/// A key that is missing is a cache miss, so only values that both runs have are compared.
+/// The keys must be those of one serial order. A key that is missing is a cache miss, so an order
+/// that leaves it out says nothing about its value, and another order has to.
 fn stale_cache(outcome: &Outcome, matching: &[&Reference]) -> Option<Harm> {
-    let mut nearest = None;
-    let mut differences = Vec::new();
-    for (key, value) in &outcome.keys {
-        let mismatches = matching.iter().filter_map(|reference| {
-            Some((*reference, reference.key_pattern(key)?.mismatch(value, outcome.clock)))
-        });
-        let mismatches: Option<Vec<_>> =
-            mismatches.map(|(reference, texts)| Some((reference, texts?))).collect();
-        if let Some((reference, [value, serial_value])) = mismatches.into_iter().flatten().next() {
-            nearest = Some(reference);
-            let cell = Cell { column: String::new(), path: String::new(), value, serial_value };
-            differences.push(Difference {
-                source: Source::Redis,
-                name: String::from_utf8_lossy(&key.1).into_owned(),
-                row: Vec::new(),
-                kind: DifferenceKind::Changed { cells: vec![cell] },
-                is_unkeyed_call: false,
-            });
-        }
-    }
-    Some(Harm::new(Verdict::Cache, differences, nearest?))
+    let mismatch = |reference: &Reference, key: &KeyId, value: &Value| {
+        let patterns: Vec<ValuePattern<'_>> = match reference.key_pattern(key) {
+            Some(own) => vec![own],
+            None => matching.iter().filter_map(|other| other.key_pattern(key)).collect(),
+        };
+        let texts: Option<Vec<_>> =
+            patterns.iter().map(|it| it.mismatch(value, outcome.clock)).collect();
+        let [value, serial_value] = texts?.into_iter().next()?;
+        let cell = Cell { column: String::new(), path: String::new(), value, serial_value };
+        Some(Difference {
+            source: Source::Redis,
+            name: String::from_utf8_lossy(&key.1).into_owned(),
+            row: Vec::new(),
+            kind: DifferenceKind::Changed { cells: vec![cell] },
+            is_unkeyed_call: false,
+        })
+    };
+    let harms = matching.iter().map(|reference| {
+        let differences =
+            outcome.keys.iter().filter_map(|(key, value)| mismatch(reference, key, value));
+        Harm::new(Verdict::Cache, differences.collect(), reference)
+    });
+    harms.min_by_key(|harm| harm.differences.len()).filter(|harm| !harm.differences.is_empty())
 }

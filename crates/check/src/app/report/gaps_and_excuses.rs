@@ -51,7 +51,7 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
         ),
         Gap::UncomparedValue => format!("Locklab could not compare {subjects}"),
         Gap::UncomparedEffect => format!(
-            "a schedule sent `{first}` more often than any serial run, and its effect is not compared"
+            "a schedule differs from every serial run in {subjects}, whose effect is not compared"
         ),
         Gap::LoggedError => format!(
             "in a schedule, the {} printed a stack trace that no serial run has",

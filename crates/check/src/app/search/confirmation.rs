@@ -105,7 +105,9 @@ async fn learn_peers(
     run: &Run,
 ) -> Measured<()> {
     for plan in baseline.judge.unlearned(&run.outcome) {
-        if !baseline.harms(run).is_empty() {
+        if !baseline.harms(run).is_empty()
+            || !baseline.judge.unusual_messages(&run.outcome).is_empty()
+        {
             sample(runner, baseline, &plan, Pace::Usual).await?;
         }
     }

@@ -218,7 +218,7 @@ impl<'a> PairResult<'a> {
         let confirmation = self.baseline.confirm(examination, &known);
         let excuse = match confirmation {
             Confirmation::Cleared(excuse) => {
-                blind_spot::add_of_pass(&mut self.gaps, &self.baseline, run);
+                blind_spot::add_of_pass(&mut self.gaps, &self.baseline, run, excuse);
                 excuse
             }
             _ => None,

@@ -17,7 +17,10 @@ pub(crate) struct Catalog {
     /// The stored routines with several statements that update, delete or lock rows.
     #[serde(default)]
     pub compound: BTreeSet<String>,
-    /// The tables with a trigger or a rule.
+    /// The stored routines that send notifications, and the tables whose triggers do.
+    #[serde(default)]
+    pub notifying: BTreeSet<String>,
+    /// The tables with a trigger, a rule, or a constraint or default that calls a stored routine.
     pub triggered: BTreeSet<String>,
     /// The deferrable triggers of each table, quoted for SQL.
     #[serde(default)]
@@ -39,6 +42,7 @@ impl Catalog {
             "routine" => drop(self.routines.insert(name)),
             "committing" => drop(self.committing.insert(name)),
             "compound" => drop(self.compound.insert(name)),
+            "notifying" => drop(self.notifying.insert(name)),
             "triggered" => drop(self.triggered.insert(name)),
             "deferred" => drop(self.deferred.entry(name).or_default().insert(other.to_owned())),
             "cascading" => drop(self.cascading.insert(name)),

@@ -87,6 +87,8 @@ pub(crate) struct Statement {
     pub interior: Interior,
     /// Whether it calls a stored routine that takes several locks, between which it cannot be paused.
     pub calls_compound_routine: bool,
+    /// Whether a trigger or a routine may send a notification for it.
+    pub may_notify: bool,
     /// Whether the undo log would miss it, or change what it does.
     pub defeats_undo_log: bool,
 }
@@ -167,6 +169,10 @@ impl Statement {
             (Some(_), _) if parts.len() > 1 && statement.kind == Kind::Write => Interior::Closed,
             _ => Interior::Atomic,
         };
+        let calls = parts.iter().flatten().filter(|word| word.is_call).map(|word| &word.name);
+        let may_notify =
+            calls.chain(&statement.target).any(|name| catalog.notifying.contains(name));
+        statement.may_notify = may_notify;
         statement.footprint = statement.sql_footprint(&parts, catalog);
         statement.footprint.is_unknown |= parsed.iter().any(|it| it.is_truncated);
         statement

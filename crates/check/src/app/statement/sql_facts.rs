@@ -25,6 +25,8 @@ const SESSION_COMMANDS: [&str; 12] = [
     "show",
     "use",
 ];
+/// Functions that use shared state without a table. Sequences are not compared, but their order counts.
+const READ_FUNCTIONS: [&str; 3] = ["nextval", "setval", "to_regclass"];
 const WRITES: [&str; 6] = ["insert", "update", "delete", "merge", "replace", "truncate"];
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -330,7 +332,7 @@ pub(super) fn classify(words: &[Word], catalog: &Catalog) -> Kind {
                 Kind::Write
             } else if has("from")
                 || is_indirect
-                || words.iter().any(|word| word.name == "to_regclass")
+                || words.iter().any(|word| READ_FUNCTIONS.contains(&word.name.as_str()))
             {
                 Kind::Read
             } else {

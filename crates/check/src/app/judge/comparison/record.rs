@@ -145,9 +145,14 @@ pub(crate) fn of_calls(calls: &[Call], ignored: &Ignored) -> Vec<Record> {
 
 /// Whether two calls set the state of one resource, so that the later one wins.
 fn overwrite_each_other(one: &Call, other: &Call) -> bool {
-    let is_update =
-        one.name.starts_with("PUT ") || one.name.starts_with("PATCH ") || one.name.ends_with("/*");
-    is_update && one.name == other.name && one.content["path"] == other.content["path"]
+    let [own, rival] = [one, other].map(|call| {
+        let (method, path) = call.name.split_once(' ')?;
+        // Stripe updates a resource with a POST to its id.
+        let is_update = ["PUT", "PATCH", "DELETE"].contains(&method)
+            || method == "POST" && path.ends_with("/*");
+        is_update.then(|| (path, &call.content["path"]))
+    });
+    own.is_some() && own == rival
 }
 
 /// A text as a value whose leaves are texts. JSON is parsed, so that each member varies on its own.

@@ -86,7 +86,18 @@ const QUERIES: Queries = Queries {
             UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
            WHERE relkind <> 'v' AND relhasrules OR EXISTS (SELECT FROM pg_trigger
              WHERE tgrelid = c.oid AND NOT tgisinternal AND tgname !~ '^locklab_undo')
-           UNION SELECT 'deferred', relname, format('%I.%I', nspname, tgname), relnamespace
+           UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
+              JOIN pg_constraint k ON conrelid = c.oid JOIN pg_depend ON objid = k.oid
+              WHERE classid = 'pg_constraint'::regclass AND refclassid = 'pg_proc'::regclass
+            UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
+              JOIN pg_attrdef d ON adrelid = c.oid JOIN pg_depend ON objid = d.oid
+              JOIN pg_proc p ON p.oid = refobjid JOIN pg_language l ON l.oid = prolang
+              WHERE classid = 'pg_attrdef'::regclass AND refclassid = 'pg_proc'::regclass
+                AND lanname <> 'c'
+            UNION SELECT 'notifying', coalesce(relname, proname), '', pronamespace FROM pg_proc p
+              LEFT JOIN pg_trigger ON tgfoid = p.oid LEFT JOIN pg_class c ON c.oid = tgrelid
+              WHERE prosrc ~* '\\m(pg_)?notify\\M'
+            UNION SELECT 'deferred', relname, format('%I.%I', nspname, tgname), relnamespace
               FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid
               JOIN pg_namespace n ON n.oid = relnamespace WHERE tgdeferrable AND NOT tgisinternal
             UNION SELECT CASE WHEN (confdeltype::text || confupdtype::text) ~ '[cnd]' AND is_first
