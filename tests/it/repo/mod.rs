@@ -5,6 +5,7 @@ mod compose;
 mod dockerfile;
 mod docs;
 mod documented_redis_commands;
+mod install;
 mod messages;
 mod metrics_document;
 mod tidy;
