@@ -47,7 +47,7 @@ pub(crate) fn add_of_pass(
         Gap::UncomparedValue,
         keys.map(|key| format!("{}, which no serial run leaves", key_name(key))),
     );
-    gap::add(gaps, Gap::UncomparedValue, loose_cells(&matching, run));
+    gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run));
     // Code that has met a conflict may send and print what no serial run does.
     if excuse.is_none() {
         gap::add(gaps, Gap::UncomparedEffect, baseline.judge.unusual_messages(outcome));
@@ -148,9 +148,7 @@ fn loose_cells(matching: &[&Reference], run: &Run) -> Vec<String> {
             .iter()
             .flat_map(|reference| reference.pattern.loose_cells())
             .filter(is_written);
-        names.extend(cells.map(|cell| {
-            format!("{}.{}, which was written after a stale read", cell.table, cell.column)
-        }));
+        names.extend(cells.map(|cell| format!("{}.{}", cell.table, cell.column)));
     }
     names
 }

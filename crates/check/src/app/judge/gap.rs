@@ -6,14 +6,14 @@ use serde::Serialize;
 
 use crate::{
     app::{
-        judge::{baseline::Baseline, comparison::clock, observation, success},
+        judge::{baseline::Baseline, comparison::clock, success},
         run::{
             exchange::{self, REPLAYED},
             history::Run,
             ids::Role,
             step::Step,
         },
-        statement::{reply::Reply, sql_facts::Interior},
+        statement::{parsed::PLAIN_SETS, reply::Reply, sql_facts::Interior},
         testbed::database::table::{self, Column},
     },
     engine::{process_group, redis_command, resp},
@@ -37,6 +37,8 @@ pub(crate) enum Gap {
     /// The idle application repeats a statement on a table that operations write.
     BackgroundStatement,
     UncomparedValue,
+    /// A value that differs in every run was written after a stale read.
+    StaleWrite,
     /// A schedule sent other messages, increments or outside lookups than any serial run.
     UncomparedEffect,
     /// A schedule printed a stack trace that no serial run has.
@@ -142,7 +144,7 @@ fn unread_keys(run: &Run) -> Vec<String> {
         Vec::from_iter(run.state.has_unread_keys.then(|| "all of its many Redis keys".to_owned()));
     for step in run.steps.iter().filter(|step| step.has_effect()) {
         let commands = &step.statement.commands;
-        let is_set = |name: &str| observation::PLAIN_SETS.contains(&name);
+        let is_set = |name: &str| PLAIN_SETS.contains(&name);
         if commands.iter().any(|(name, key)| is_set(name) && key.len() >= resp::ARGUMENT_MAX) {
             keys.push(format!("Redis keys with names of {} bytes or more", resp::ARGUMENT_MAX));
         }

@@ -24,7 +24,7 @@ use crate::{
             step::Step,
         },
         statement::{
-            parsed::is_redis_read,
+            parsed::{PLAIN_SETS, is_redis_read},
             reply::{Conflict, Reply},
             sql_facts::Kind,
         },
@@ -34,10 +34,6 @@ use crate::{
 
 /// The signals by which a program crashes: ILL, TRAP, ABRT, BUS, FPE and SEGV. A shell adds 128.
 const CRASH_SIGNALS: [i32; 6] = [4, 5, 6, 7, 8, 11];
-pub(super) const PLAIN_SETS: [&str; 11] = [
-    "GETSET", "HMSET", "HSET", "HSETNX", "LSET", "MSET", "PSETEX", "SET", "SETEX", "SETRANGE",
-    "ZADD",
-];
 /// Redis commands whose effect adds up, or that only another program receives.
 const MESSAGE_COMMANDS: [&str; 12] = [
     "APPEND", "DECR", "DECRBY", "HINCRBY", "INCR", "INCRBY", "LPUSH", "PUBLISH", "RPUSH",

@@ -9,13 +9,15 @@ use url::Url;
 
 use crate::{
     app::{
-        judge::observation,
         project::{
             ignored_data::Ignored,
             operation::{Operation, SuccessRule},
         },
         run::{exchange::Exchange, exit::Exit, history::Run, ids::Role, step::Step},
-        statement::sql_facts::{Kind, Verb},
+        statement::{
+            parsed::PLAIN_SETS,
+            sql_facts::{Kind, Verb},
+        },
         testbed::database::table,
     },
     engine::redis_command::KeyId,
@@ -191,9 +193,7 @@ fn has_effect(run: &Run, role: Role, ignored: &Ignored) -> bool {
         let is_session =
             |(_, key): KeyId| String::from_utf8_lossy(&key).to_lowercase().contains("sess");
         let is_upkeep = |(name, _): &(String, Vec<u8>)| {
-            observation::PLAIN_SETS.contains(&name.as_str())
-                || name.contains("INCR")
-                || name.contains("EXPIRE")
+            PLAIN_SETS.contains(&name.as_str()) || name.contains("INCR") || name.contains("EXPIRE")
         };
         let is_ok = run.exchanges_of(role).all(Exchange::is_ok);
         let is_enqueue = run.has_job() && !step.statement.commands.iter().all(is_upkeep);
@@ -240,6 +240,7 @@ pub(super) fn is_lasting_work(run: &Run, step: &Step, ignored: &Ignored) -> bool
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::run::ids::Slot;
 
     fn redirect(location: &str) -> Exchange {
         let location = Some(location.to_owned());

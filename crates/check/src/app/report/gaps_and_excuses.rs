@@ -50,6 +50,9 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
             "a statement on {subjects} was never paused, because the idle application repeats it"
         ),
         Gap::UncomparedValue => format!("Locklab could not compare {subjects}"),
+        Gap::StaleWrite => {
+            format!("a write after a stale read could not be compared ({subjects})")
+        }
         Gap::UncomparedEffect => format!(
             "a schedule differs from every serial run in {subjects}, whose effect is not compared"
         ),

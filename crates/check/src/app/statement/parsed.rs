@@ -22,6 +22,11 @@ use crate::{
     },
 };
 
+pub(crate) const PLAIN_SETS: [&str; 11] = [
+    "GETSET", "HMSET", "HSET", "HSETNX", "LSET", "MSET", "PSETEX", "SET", "SETEX", "SETRANGE",
+    "ZADD",
+];
+
 /// Redis commands that do not write.
 const REDIS_READS: &str = "BITCOUNT DBSIZE EXISTS GET GETBIT GETEX GETRANGE HEXISTS HGET HGETALL \
     HKEYS HLEN HMGET HSCAN HVALS KEYS LINDEX LLEN LPOS LRANGE MGET PFCOUNT PTTL SCAN SCARD \
@@ -373,6 +378,7 @@ fn hash(text: &str) -> Label {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::statement::sql_facts::{IfLocked, Lock};
 
     fn statement(text: &str) -> Statement {
         let names = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
