@@ -106,7 +106,7 @@ where
     let keep = move |frame: Frame<Bytes>| {
         let data = frame.data_ref().map_or(&[][..], |it| it);
         gate.update_exchange(ticket, |Exchange { body, .. }| {
-            body.extend(data.iter().take(BODY_MAX - body.len()))
+            body.extend(data.iter().take(BODY_MAX - body.len()));
         });
         frame
     };

@@ -184,12 +184,12 @@ pub(crate) fn erase_ports(value: &mut Value, ports: &BTreeSet<u16>) {
     match value {
         Value::Array(items) => items.iter_mut().for_each(|item| erase_ports(item, ports)),
         Value::Object(members) => {
-            members.values_mut().for_each(|member| erase_ports(member, ports))
+            members.values_mut().for_each(|member| erase_ports(member, ports));
         }
         Value::String(text) => {
             *text = LOOPBACK
                 .iter()
-                .fold(mem::take(text), |text, host| without_ports(&text, host, ports))
+                .fold(mem::take(text), |text, host| without_ports(&text, host, ports));
         }
         _ => {}
     }

@@ -134,8 +134,10 @@ fn a_stale_key_is_a_warning_and_a_missing_one_is_not() {
 fn the_orders_are_compared_with_each_other_in_seeded_values_only() {
     let last_write = |effect| {
         judge_of(move |order| {
-            let state =
-                Record { effect, ..record(Source::Table, "state", letter(order[order.len() - 1])) };
+            let state = Record {
+                effect,
+                ..record(Source::Table, "state", order[order.len() - 1].letter())
+            };
             with(sales(order), &[state])
         })
     };

@@ -6,7 +6,10 @@ use futures_util::FutureExt;
 use rand::{RngExt, SeedableRng, rngs::SmallRng};
 
 use super::*;
-use crate::engine::scheduler::{self, Actor, State, System};
+use crate::{
+    app::statement::parsed::Label,
+    engine::scheduler::{self, Actor, State, System},
+};
 
 const TABLES: usize = 5;
 const UNLIMITED: Budget = Budget { schedules: usize::MAX, covers_single_pauses: true };
