@@ -7,7 +7,7 @@ use crate::{
         judge::{
             comparison::{
                 difference::{Cell, Difference, DifferenceKind},
-                record::Source,
+                record::{CALL_ORDER, Source},
             },
             outcome::UnhandledError,
             verdict::{Severity, Verdict},
@@ -78,6 +78,12 @@ fn describe(difference: &Difference, contrast: &str) -> String {
         }
         DifferenceKind::Deleted => format!("{name} lost its row ({row}); {contrast}, it stays"),
         DifferenceKind::Kept => format!("{name} still has its row ({row}); {contrast}, it is gone"),
+        DifferenceKind::Changed { cells }
+            if difference.source == Source::Call
+                && cells.iter().all(|cell| cell.column == CALL_ORDER) =>
+        {
+            format!("the calls of {name} overwrite each other, and the wrong one arrived last")
+        }
         DifferenceKind::Changed { cells } => {
             let cell = |cell: &Cell| {
                 let [value, serial] = excerpts(&cell.value, &cell.serial_value);

@@ -123,6 +123,9 @@ fn of_row(table: &Table, row: &Row, ignored: &Ignored) -> Record {
     Record { key: key.collect(), ..Record::new(Source::Table, &table.name, fields.collect()) }
 }
 
+/// The field that tells the last of the calls that overwrite each other from the earlier ones.
+pub(crate) const CALL_ORDER: &str = "call_order";
+
 pub(crate) fn of_calls(calls: &[Call], ignored: &Ignored) -> Vec<Record> {
     let record = |(index, call): (usize, &Call)| {
         let source = if call.channel == Channel::Email { Source::Email } else { Source::Call };
@@ -130,10 +133,11 @@ pub(crate) fn of_calls(calls: &[Call], ignored: &Ignored) -> Vec<Record> {
         let members = members.filter(|(name, _)| !ignored.has_column(&call.name, name));
         let mut fields: Map<String, Value> =
             members.map(|(name, value)| (name.clone(), normalized(value))).collect();
-        if calls.iter().filter(|other| overwrite_each_other(call, other)).count() > 1 {
+        let has_rival = calls.iter().filter(|other| overwrite_each_other(call, other)).count() > 1;
+        if has_rival && !ignored.has_column(&call.name, CALL_ORDER) {
             let is_last = !calls[index + 1..].iter().any(|later| overwrite_each_other(call, later));
             fields.insert(
-                "the order".to_owned(),
+                CALL_ORDER.to_owned(),
                 Value::from(if is_last { "last" } else { "earlier" }),
             );
         }
