@@ -23,13 +23,14 @@ const FOREIGN: &[(&str, &str)] = &[
     // Scripts that run other programs.
     ("crates/embedded/", "--"),
     ("crates/scenarios/src/harness/faults/netns.rs", "--net"),
-    // What `check-app` passes to an application, and flags of Bundler, curl and MariaDB.
+    // What `check-app` passes to an application, and flags of Bundler, curl, MariaDB and workers.
     ("crates/check/src/app/testbed/environment.rs", "MYSQL_"),
     ("crates/check/src/app/testbed/environment.rs", "POSTGRES_"),
     ("crates/check/src/app/project/example.rs", "--local"),
     ("crates/check/src/app/testbed/exit_code_probe.rs", "--fail"),
     ("crates/check/src/app/testbed/commands.rs", "--skip-ssl"),
     ("crates/check/src/app/project/init.rs", "--"),
+    ("crates/check/src/app/report/headline.rs", "--concurrency"),
     ("crates/check/src/app/testbed/database/mysql.rs", "--"),
     ("help of check-app", "/"),
     // CSS, a unit, and parts of paths.
