@@ -102,10 +102,14 @@ def same_number():
     print("ticket", one("SELECT n FROM counters WHERE id = 1"))
 
 
-def stale_cache():
+def connect_redis():
     import redis
 
-    cache = redis.Redis.from_url(os.environ["REDIS_URL"])
+    return redis.Redis.from_url(os.environ["REDIS_URL"], socket_timeout=None)
+
+
+def stale_cache():
+    cache = connect_redis()
     if BUYER == 2:
         db.execute("UPDATE meta SET value = 200 WHERE name = 'price'")
         cache.set("price", 200)
@@ -122,6 +126,12 @@ def double_mail():
         with smtplib.SMTP("127.0.0.1", int(os.environ["STUB_SMTP_PORT"]), "localhost") as mail:
             mail.sendmail("shop@example.com", "ann@example.com", "Subject: Receipt\n\nThank you")
         db.execute("UPDATE meta SET value = 'sent' WHERE name = 'state'")
+
+
+def mail_under_lock():
+    with db.transaction():
+        db.execute("SELECT FROM meta WHERE name = 'state' FOR UPDATE")
+        double_mail()
 
 
 def trigger():
@@ -185,6 +195,27 @@ def worker(variant):
                 count()
                 db.execute("UPDATE jobs SET is_done = true WHERE id = %s", [job])
         time.sleep(0.05)
+
+
+def new_order():
+    return one("INSERT INTO orders (buyer) VALUES (%s) RETURNING id", BUYER)
+
+
+def job_before_commit():
+    with db.transaction():
+        connect_redis().lpush("jobs", new_order())
+
+
+def job_after_commit():
+    connect_redis().lpush("jobs", new_order())
+
+
+def redis_worker():
+    queue = connect_redis()
+    while True:
+        job = queue.brpop("jobs", timeout=2)
+        if job and one("SELECT id FROM orders WHERE id = %s", int(job[1])):
+            count()
 
 
 # The tests apply each kind of verified fix to the source of one of these three.

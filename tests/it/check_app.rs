@@ -2,6 +2,7 @@
 
 mod cases;
 mod ci;
+mod coverage;
 mod examples;
 mod external_server;
 mod fixes;
