@@ -1,50 +1,65 @@
-//! Every program of `tests/check-app/cases.tsv` gets its verdict.
+//! Every program of `tests/check-app/cases.tsv` gets its verdict on real servers.
+//! `crates/check/tests/saved_runs.rs` compares the whole reports, from saved runs.
+
+use std::collections::BTreeSet;
 
 use futures_util::future::join_all;
 use serde_json::Value;
 
 use crate::support::{
     binary::list,
-    check_app_command::{check_app, report, verdict},
+    check_app_command::{report, shell, verdict},
     repository,
 };
-
-/// The cases whose truth is out of reach, with the verdict that they get and the text that names
-/// the limit.
-const LIMITS: [(&str, &str, &str); 4] = [
-    ("hard-audited", "leftover", r#""ignore":"shop_audit""#),
-    ("hard-view_counter-stock5", "race", r#""ignore":"shop_product.views""#),
-    ("hard-never_checks", "ok", "--invariant"),
-    ("hard-always-exit-0", "inconclusive", "always succeeds"),
-];
 
 const ORM_CASES: [(&str, &str); 3] =
     [("dj-save", "dj.py"), ("ar-save", "ar.rb"), ("eloquent-save", "eloquent.php")];
 
-async fn mismatch(name: &str, truth: &str, arguments: &str) -> Option<String> {
-    let lesser = truth
-        .split_once(' ')
-        .map(|(severity, id)| format!(r#""id":"{id}","severity":"{severity}""#));
-    let (expected, text) = match (LIMITS.iter().find(|(it, ..)| *it == name), truth, &lesser) {
-        (Some((_, verdict, text)), ..) => (*verdict, *text),
-        (None, _, Some(finding)) => ("ok", finding.as_str()),
-        (None, "serial-bug", _) => ("invariant", "even without concurrency"),
-        (None, "expired", _) => ("lease-expired", "--replay"),
-        (None, "ok", _) => ("ok", "No race in"),
-        (None, "inconclusive", _) => (truth, "--"),
-        (None, ..) => (truth, r#""severity":"failure""#),
+/// The families of the cases whose programs use an ORM or a driver in different ways.
+const CLIENT_FAMILIES: [&str; 6] = ["ar", "dj", "eloquent", "hard", "node", "oscar"];
+
+struct Case {
+    name: String,
+    verdict: String,
+    is_required: bool,
+    command: String,
+}
+
+impl Case {
+    fn family(&self) -> &str {
+        self.name.split('-').next().unwrap()
+    }
+}
+
+fn cases(is_selected: fn(&Case) -> bool) -> Vec<Case> {
+    let case = |line: &str| {
+        let [name, _, verdict, when, folder, arguments] = line.split('\t').collect::<Vec<_>>()[..]
+        else {
+            panic!("expected six columns: {line}")
+        };
+        let command = format!("cd {folder} && exec locklab check-app --json {arguments}");
+        Case {
+            name: name.to_owned(),
+            verdict: verdict.to_owned(),
+            is_required: when == "ci",
+            command,
+        }
     };
-    let expected_code = match expected {
-        "ok" => 0,
-        "inconclusive" => 2,
-        _ => 1,
+    let table = repository::read("tests/check-app/cases.tsv");
+    table.lines().skip(1).map(case).filter(is_selected).collect()
+}
+
+async fn mismatch(case: &Case) -> Option<String> {
+    let (code, report) = report(shell(&case.command)).await;
+    let worst = &report["findings"][0];
+    let is_right = match case.verdict.split_once(' ') {
+        Some((severity, id)) => code == 0 && worst["severity"] == severity && worst["id"] == id,
+        None if case.verdict == "ok" => code == 0 && verdict(&report) == "ok" && worst.is_null(),
+        None if case.verdict == "inconclusive" => code == 2 && verdict(&report) == "inconclusive",
+        None => code == 1 && verdict(&report) == case.verdict,
     };
-    let (code, report) = report(check_app(&format!("--json {arguments}"))).await;
-    let is_right =
-        (verdict(&report), code) == (expected, expected_code) && report.to_string().contains(text);
-    let lacks_line = truth == "race" && !has_source_line(name, &report);
-    (!is_right || lacks_line)
-        .then(|| format!("{name}: expected {expected} and {text:?}, got {report}"))
+    (!is_right || !has_source_line(&case.name, &report))
+        .then(|| format!("{}: expected {}, got {report}", case.name, case.verdict))
 }
 
 /// Whether an ORM's lost update has the line of its read, and then that of its write.
@@ -64,50 +79,42 @@ fn has_source_line(name: &str, report: &Value) -> bool {
     next(&["Product"]) && next(&["save()", "update!"])
 }
 
-async fn assert_cases(when: &str, is_selected: fn(&str) -> bool) {
-    let table = repository::read("tests/check-app/cases.tsv");
-    let rows = table.lines().skip(1).map(|line| line.split('\t').collect::<Vec<_>>());
-    let cases: Vec<_> = rows.filter(|row| row[2] == when && is_selected(row[0])).collect();
+async fn assert_cases(is_selected: fn(&Case) -> bool) {
+    let cases = cases(is_selected);
     assert!(!cases.is_empty());
-    let mismatches = join_all(cases.iter().map(|row| mismatch(row[0], row[1], row[3]))).await;
-    let mismatches: Vec<String> = mismatches.into_iter().flatten().collect();
+    let mismatches: Vec<String> =
+        join_all(cases.iter().map(mismatch)).await.into_iter().flatten().collect();
     assert!(mismatches.is_empty(), "{}", mismatches.join("\n\n"));
 }
 
-fn is_mysql(name: &str) -> bool {
-    name.starts_with("my-")
-}
-
-fn is_oscar(name: &str) -> bool {
-    name.starts_with("oscar-")
-}
-
-#[tokio::test]
-#[ignore = "slow"]
-async fn on_postgres() {
-    assert_cases("ci", |name| !is_mysql(name)).await;
+#[test]
+fn the_required_cases_have_every_verdict() {
+    let verdicts = |cases: Vec<Case>| -> BTreeSet<String> {
+        cases.iter().filter_map(|case| case.verdict.rsplit(' ').next().map(str::to_owned)).collect()
+    };
+    assert_eq!(verdicts(cases(|case| case.is_required)), verdicts(cases(|_| true)));
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn on_mysql() {
-    assert_cases("ci", is_mysql).await;
+async fn required() {
+    assert_cases(|case| case.is_required).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn exhaustive_on_postgres() {
-    assert_cases("daily", |name| !is_mysql(name) && !is_oscar(name)).await;
+async fn exhaustive_clients() {
+    assert_cases(|case| CLIENT_FAMILIES.contains(&case.family())).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn exhaustive_on_mysql() {
-    assert_cases("daily", is_mysql).await;
+    assert_cases(|case| case.family() == "my").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn exhaustive_django_oscar() {
-    assert_cases("daily", is_oscar).await;
+async fn exhaustive_kinds() {
+    assert_cases(|case| case.family() != "my" && !CLIENT_FAMILIES.contains(&case.family())).await;
 }

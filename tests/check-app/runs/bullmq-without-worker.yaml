@@ -1,0 +1,1 @@
+{Unchecked: 'the application takes jobs from a queue in the background, with `redis: bzpopmin bull:bonuses:marker 5`, so the result would depend on timing. Pass the command that runs those jobs with --worker. If that is the command of --serve, pass it to both'}

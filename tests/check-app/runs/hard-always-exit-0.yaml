@@ -1,0 +1,1 @@
+{Unchecked: "the command always succeeds: it exits with 0 even when the database is down and the application answers 500. Make it exit with another code when the operation fails. For curl, add --fail.\nOutput of the command:\n  curl: (22) The requested URL returned error: 500"}

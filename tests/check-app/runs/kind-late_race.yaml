@@ -1,0 +1,7148 @@
+Checked:
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  catalog:
+    tables: [counters, events, jobs, lines, meta, orders, plans, seats, tags, users]
+    indirect: [bump, one_seat]
+    routines: [bump, one_seat]
+    committing: [bump]
+    compound: []
+    triggered: [seats]
+    deferred: {}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  pairs:
+  - cast: [null, false]
+    progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [160, 324]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+    evidence:
+      serial:
+      - plan: {order: [A, B], pauses: []}
+        fault: null
+        steps: &356
+        - &1 {slot: A, statement: &3 {Sql: [[SELECT value FROM meta WHERE name = 'price', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &4 {Rows: {columns: [value], first: ["100"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - &346 {slot: A, statement: &6 {Sql: [[SELECT max(n) FROM counters, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &12 {Rows: {columns: [max], first: ["0"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &347 {slot: A, statement: &13 {Sql: [[UPDATE counters SET n = $1 WHERE id = 1, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &348 {slot: A, statement: &7 {Sql: [[UPDATE meta SET value = 1 WHERE name = 'seen', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &5 {slot: B, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - *5
+        - &926 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &15 {Rows: {columns: [max], first: ["1"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &927 {slot: B, statement: &16 {Sql: [[UPDATE counters SET n = $1 WHERE id = 1, ["2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &362 {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &357
+        - {Answered: 0}
+        - {Answered: 1}
+        - {Answered: 2}
+        - {Answered: 3}
+        - {Answered: 4}
+        - {Answered: 5}
+        - {Answered: 6}
+        - {Answered: 7}
+        - {Answered: 8}
+        - {Answered: 9}
+        - {Answered: 10}
+        - {Answered: 11}
+        - {Answered: 12}
+        - {Answered: 13}
+        - {Answered: 14}
+        - {Answered: 15}
+        - {Answered: 16}
+        - {Answered: 17}
+        - {Answered: 18}
+        - {Answered: 19}
+        - {Answered: 20}
+        - {Answered: 21}
+        - {Answered: 22}
+        - {Answered: 23}
+        - {Answered: 24}
+        - {Answered: 25}
+        - {Answered: 26}
+        - {Answered: 27}
+        - {Answered: 28}
+        - {Answered: 29}
+        - {Answered: 30}
+        - {Answered: 31}
+        - {Answered: 32}
+        - {Answered: 33}
+        - {Answered: 34}
+        - {Answered: 35}
+        - {Answered: 36}
+        - {Answered: 37}
+        - {Answered: 38}
+        - {Answered: 39}
+        - {Answered: 40}
+        - {Answered: 41}
+        - {Answered: 42}
+        - {Answered: 43}
+        - {Answered: 44}
+        - {Answered: 45}
+        - {Answered: 46}
+        - {Answered: 47}
+        - {Answered: 48}
+        - {Answered: 49}
+        - {Answered: 50}
+        - {Answered: 51}
+        - {Answered: 52}
+        - {Answered: 53}
+        - {Answered: 54}
+        - {Answered: 55}
+        - {Answered: 56}
+        - {Answered: 57}
+        - {Answered: 58}
+        - {Answered: 59}
+        - {Answered: 60}
+        - {Answered: 61}
+        - {Answered: 62}
+        - {Answered: 63}
+        - {Answered: 64}
+        - {Answered: 65}
+        - {Answered: 66}
+        - {Answered: 67}
+        - {Answered: 68}
+        - {Answered: 69}
+        - {Answered: 70}
+        - {Answered: 71}
+        - {Answered: 72}
+        - {Answered: 73}
+        - {Answered: 74}
+        - {Answered: 75}
+        - {Answered: 76}
+        - {Answered: 77}
+        - {Answered: 78}
+        - {Answered: 79}
+        - {Answered: 80}
+        - {Answered: 81}
+        - {Answered: 82}
+        - {Answered: 83}
+        - {Answered: 84}
+        - {Answered: 85}
+        - {Answered: 86}
+        - {Answered: 87}
+        - {Answered: 88}
+        - {Answered: 89}
+        - {Answered: 90}
+        - {Answered: 91}
+        - {Answered: 92}
+        - {Answered: 93}
+        - {Answered: 94}
+        - {Answered: 95}
+        - {Answered: 96}
+        - {Answered: 97}
+        - {Answered: 98}
+        - {Answered: 99}
+        - {Answered: 100}
+        - {Answered: 101}
+        - {Answered: 102}
+        - {Answered: 103}
+        - {Answered: 104}
+        - {Answered: 105}
+        - {Answered: 106}
+        - {Answered: 107}
+        - {Answered: 108}
+        - {Answered: 109}
+        - {Answered: 110}
+        - {Answered: 111}
+        - {Answered: 112}
+        - {Answered: 113}
+        - {Answered: 114}
+        - {Answered: 115}
+        - {Answered: 116}
+        - {Answered: 117}
+        - {Answered: 118}
+        - {Answered: 119}
+        - {Answered: 120}
+        - {Answered: 121}
+        - {Answered: 122}
+        - {Answered: 123}
+        - {Answered: 124}
+        - {Answered: 125}
+        - {Answered: 126}
+        - {Answered: 127}
+        - {Answered: 128}
+        - {Answered: 129}
+        - {Answered: 130}
+        - {Answered: 131}
+        - {Answered: 132}
+        - {Answered: 133}
+        - {Answered: 134}
+        - {Answered: 135}
+        - {Answered: 136}
+        - {Answered: 137}
+        - {Answered: 138}
+        - {Answered: 139}
+        - {Answered: 140}
+        - {Answered: 141}
+        - {Answered: 142}
+        - {Answered: 143}
+        - {Answered: 144}
+        - {Answered: 145}
+        - {Answered: 146}
+        - {Answered: 147}
+        - {Answered: 148}
+        - {Answered: 149}
+        - {Answered: 150}
+        - {Answered: 151}
+        - {Answered: 152}
+        - {Answered: 153}
+        - {Answered: 154}
+        - {Answered: 155}
+        - {Answered: 156}
+        - {Answered: 157}
+        - {Answered: 158}
+        - {Answered: 159}
+        - {Answered: 160}
+        - {Answered: 161}
+        - {Answered: 162}
+        - {Ended: A}
+        - {Answered: 163}
+        - {Answered: 164}
+        - {Answered: 165}
+        - {Answered: 166}
+        - {Answered: 167}
+        - {Answered: 168}
+        - {Answered: 169}
+        - {Answered: 170}
+        - {Answered: 171}
+        - {Answered: 172}
+        - {Answered: 173}
+        - {Answered: 174}
+        - {Answered: 175}
+        - {Answered: 176}
+        - {Answered: 177}
+        - {Answered: 178}
+        - {Answered: 179}
+        - {Answered: 180}
+        - {Answered: 181}
+        - {Answered: 182}
+        - {Answered: 183}
+        - {Answered: 184}
+        - {Answered: 185}
+        - {Answered: 186}
+        - {Answered: 187}
+        - {Answered: 188}
+        - {Answered: 189}
+        - {Answered: 190}
+        - {Answered: 191}
+        - {Answered: 192}
+        - {Answered: 193}
+        - {Answered: 194}
+        - {Answered: 195}
+        - {Answered: 196}
+        - {Answered: 197}
+        - {Answered: 198}
+        - {Answered: 199}
+        - {Answered: 200}
+        - {Answered: 201}
+        - {Answered: 202}
+        - {Answered: 203}
+        - {Answered: 204}
+        - {Answered: 205}
+        - {Answered: 206}
+        - {Answered: 207}
+        - {Answered: 208}
+        - {Answered: 209}
+        - {Answered: 210}
+        - {Answered: 211}
+        - {Answered: 212}
+        - {Answered: 213}
+        - {Answered: 214}
+        - {Answered: 215}
+        - {Answered: 216}
+        - {Answered: 217}
+        - {Answered: 218}
+        - {Answered: 219}
+        - {Answered: 220}
+        - {Answered: 221}
+        - {Answered: 222}
+        - {Answered: 223}
+        - {Answered: 224}
+        - {Answered: 225}
+        - {Answered: 226}
+        - {Answered: 227}
+        - {Answered: 228}
+        - {Answered: 229}
+        - {Answered: 230}
+        - {Answered: 231}
+        - {Answered: 232}
+        - {Answered: 233}
+        - {Answered: 234}
+        - {Answered: 235}
+        - {Answered: 236}
+        - {Answered: 237}
+        - {Answered: 238}
+        - {Answered: 239}
+        - {Answered: 240}
+        - {Answered: 241}
+        - {Answered: 242}
+        - {Answered: 243}
+        - {Answered: 244}
+        - {Answered: 245}
+        - {Answered: 246}
+        - {Answered: 247}
+        - {Answered: 248}
+        - {Answered: 249}
+        - {Answered: 250}
+        - {Answered: 251}
+        - {Answered: 252}
+        - {Answered: 253}
+        - {Answered: 254}
+        - {Answered: 255}
+        - {Answered: 256}
+        - {Answered: 257}
+        - {Answered: 258}
+        - {Answered: 259}
+        - {Answered: 260}
+        - {Answered: 261}
+        - {Answered: 262}
+        - {Answered: 263}
+        - {Answered: 264}
+        - {Answered: 265}
+        - {Answered: 266}
+        - {Answered: 267}
+        - {Answered: 268}
+        - {Answered: 269}
+        - {Answered: 270}
+        - {Answered: 271}
+        - {Answered: 272}
+        - {Answered: 273}
+        - {Answered: 274}
+        - {Answered: 275}
+        - {Answered: 276}
+        - {Answered: 277}
+        - {Answered: 278}
+        - {Answered: 279}
+        - {Answered: 280}
+        - {Answered: 281}
+        - {Answered: 282}
+        - {Answered: 283}
+        - {Answered: 284}
+        - {Answered: 285}
+        - {Answered: 286}
+        - {Answered: 287}
+        - {Answered: 288}
+        - {Answered: 289}
+        - {Answered: 290}
+        - {Answered: 291}
+        - {Answered: 292}
+        - {Answered: 293}
+        - {Answered: 294}
+        - {Answered: 295}
+        - {Answered: 296}
+        - {Answered: 297}
+        - {Answered: 298}
+        - {Answered: 299}
+        - {Answered: 300}
+        - {Answered: 301}
+        - {Answered: 302}
+        - {Answered: 303}
+        - {Answered: 304}
+        - {Answered: 305}
+        - {Answered: 306}
+        - {Answered: 307}
+        - {Answered: 308}
+        - {Answered: 309}
+        - {Answered: 310}
+        - {Answered: 311}
+        - {Answered: 312}
+        - {Answered: 313}
+        - {Answered: 314}
+        - {Answered: 315}
+        - {Answered: 316}
+        - {Answered: 317}
+        - {Answered: 318}
+        - {Answered: 319}
+        - {Answered: 320}
+        - {Answered: 321}
+        - {Answered: 322}
+        - {Answered: 323}
+        - {Answered: 324}
+        - {Answered: 325}
+        - {Ended: B}
+        trace: &358
+        - &363 [&526 {id: &180 {actor: A, label: 1203889119, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &364 [&527 {id: &181 {actor: A, label: 1203889119, occurrence: 1}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &365 [&528 {id: &182 {actor: A, label: 1203889119, occurrence: 2}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &366 [&529 {id: &183 {actor: A, label: 1203889119, occurrence: 3}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &367 [&530 {id: &184 {actor: A, label: 1203889119, occurrence: 4}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &368 [&531 {id: &185 {actor: A, label: 1203889119, occurrence: 5}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - &369 [&532 {id: &186 {actor: A, label: 1203889119, occurrence: 6}, position: 0, pauses_before: 0, is_uncontended: false}, 6]
+        - &370 [&533 {id: &187 {actor: A, label: 1203889119, occurrence: 7}, position: 0, pauses_before: 0, is_uncontended: false}, 7]
+        - &371 [&534 {id: &188 {actor: A, label: 1203889119, occurrence: 8}, position: 0, pauses_before: 0, is_uncontended: false}, 8]
+        - &372 [&535 {id: &189 {actor: A, label: 1203889119, occurrence: 9}, position: 0, pauses_before: 0, is_uncontended: false}, 9]
+        - &373 [&536 {id: &190 {actor: A, label: 1203889119, occurrence: 10}, position: 0, pauses_before: 0, is_uncontended: false}, 10]
+        - &374 [&537 {id: &191 {actor: A, label: 1203889119, occurrence: 11}, position: 0, pauses_before: 0, is_uncontended: false}, 11]
+        - &375 [&538 {id: &192 {actor: A, label: 1203889119, occurrence: 12}, position: 0, pauses_before: 0, is_uncontended: false}, 12]
+        - &376 [&539 {id: &193 {actor: A, label: 1203889119, occurrence: 13}, position: 0, pauses_before: 0, is_uncontended: false}, 13]
+        - &377 [&540 {id: &194 {actor: A, label: 1203889119, occurrence: 14}, position: 0, pauses_before: 0, is_uncontended: false}, 14]
+        - &378 [&541 {id: &195 {actor: A, label: 1203889119, occurrence: 15}, position: 0, pauses_before: 0, is_uncontended: false}, 15]
+        - &379 [&542 {id: &196 {actor: A, label: 1203889119, occurrence: 16}, position: 0, pauses_before: 0, is_uncontended: false}, 16]
+        - &380 [&543 {id: &197 {actor: A, label: 1203889119, occurrence: 17}, position: 0, pauses_before: 0, is_uncontended: false}, 17]
+        - &381 [&544 {id: &198 {actor: A, label: 1203889119, occurrence: 18}, position: 0, pauses_before: 0, is_uncontended: false}, 18]
+        - &854 [&382 {id: &199 {actor: A, label: 1203889119, occurrence: 19}, position: 0, pauses_before: 0, is_uncontended: false}, 19]
+        - &855 [&383 {id: &200 {actor: A, label: 1203889119, occurrence: 20}, position: 0, pauses_before: 0, is_uncontended: false}, 20]
+        - &856 [&384 {id: &201 {actor: A, label: 1203889119, occurrence: 21}, position: 0, pauses_before: 0, is_uncontended: false}, 21]
+        - &857 [&385 {id: &202 {actor: A, label: 1203889119, occurrence: 22}, position: 0, pauses_before: 0, is_uncontended: false}, 22]
+        - &858 [&386 {id: &203 {actor: A, label: 1203889119, occurrence: 23}, position: 0, pauses_before: 0, is_uncontended: false}, 23]
+        - &859 [&387 {id: &204 {actor: A, label: 1203889119, occurrence: 24}, position: 0, pauses_before: 0, is_uncontended: false}, 24]
+        - &860 [&388 {id: &205 {actor: A, label: 1203889119, occurrence: 25}, position: 0, pauses_before: 0, is_uncontended: false}, 25]
+        - &861 [&389 {id: &206 {actor: A, label: 1203889119, occurrence: 26}, position: 0, pauses_before: 0, is_uncontended: false}, 26]
+        - &862 [&390 {id: &207 {actor: A, label: 1203889119, occurrence: 27}, position: 0, pauses_before: 0, is_uncontended: false}, 27]
+        - &863 [&391 {id: &208 {actor: A, label: 1203889119, occurrence: 28}, position: 0, pauses_before: 0, is_uncontended: false}, 28]
+        - &864 [&392 {id: &209 {actor: A, label: 1203889119, occurrence: 29}, position: 0, pauses_before: 0, is_uncontended: false}, 29]
+        - &865 [&393 {id: &210 {actor: A, label: 1203889119, occurrence: 30}, position: 0, pauses_before: 0, is_uncontended: false}, 30]
+        - &866 [&394 {id: &211 {actor: A, label: 1203889119, occurrence: 31}, position: 0, pauses_before: 0, is_uncontended: false}, 31]
+        - &867 [&395 {id: &212 {actor: A, label: 1203889119, occurrence: 32}, position: 0, pauses_before: 0, is_uncontended: false}, 32]
+        - &868 [&396 {id: &213 {actor: A, label: 1203889119, occurrence: 33}, position: 0, pauses_before: 0, is_uncontended: false}, 33]
+        - &869 [&397 {id: &214 {actor: A, label: 1203889119, occurrence: 34}, position: 0, pauses_before: 0, is_uncontended: false}, 34]
+        - &870 [&398 {id: &215 {actor: A, label: 1203889119, occurrence: 35}, position: 0, pauses_before: 0, is_uncontended: false}, 35]
+        - &871 [&399 {id: &216 {actor: A, label: 1203889119, occurrence: 36}, position: 0, pauses_before: 0, is_uncontended: false}, 36]
+        - &872 [&400 {id: &217 {actor: A, label: 1203889119, occurrence: 37}, position: 0, pauses_before: 0, is_uncontended: false}, 37]
+        - &873 [&401 {id: &218 {actor: A, label: 1203889119, occurrence: 38}, position: 0, pauses_before: 0, is_uncontended: false}, 38]
+        - &874 [&402 {id: &219 {actor: A, label: 1203889119, occurrence: 39}, position: 0, pauses_before: 0, is_uncontended: false}, 39]
+        - &875 [&403 {id: &220 {actor: A, label: 1203889119, occurrence: 40}, position: 0, pauses_before: 0, is_uncontended: false}, 40]
+        - &876 [&404 {id: &221 {actor: A, label: 1203889119, occurrence: 41}, position: 0, pauses_before: 0, is_uncontended: false}, 41]
+        - &877 [&405 {id: &222 {actor: A, label: 1203889119, occurrence: 42}, position: 0, pauses_before: 0, is_uncontended: false}, 42]
+        - &878 [&406 {id: &223 {actor: A, label: 1203889119, occurrence: 43}, position: 0, pauses_before: 0, is_uncontended: false}, 43]
+        - &879 [&407 {id: &224 {actor: A, label: 1203889119, occurrence: 44}, position: 0, pauses_before: 0, is_uncontended: false}, 44]
+        - &880 [&408 {id: &225 {actor: A, label: 1203889119, occurrence: 45}, position: 0, pauses_before: 0, is_uncontended: false}, 45]
+        - &881 [&409 {id: &226 {actor: A, label: 1203889119, occurrence: 46}, position: 0, pauses_before: 0, is_uncontended: false}, 46]
+        - &882 [&410 {id: &227 {actor: A, label: 1203889119, occurrence: 47}, position: 0, pauses_before: 0, is_uncontended: false}, 47]
+        - &883 [&411 {id: &228 {actor: A, label: 1203889119, occurrence: 48}, position: 0, pauses_before: 0, is_uncontended: false}, 48]
+        - &884 [&412 {id: &229 {actor: A, label: 1203889119, occurrence: 49}, position: 0, pauses_before: 0, is_uncontended: false}, 49]
+        - &885 [&413 {id: &230 {actor: A, label: 1203889119, occurrence: 50}, position: 0, pauses_before: 0, is_uncontended: false}, 50]
+        - &886 [&414 {id: &231 {actor: A, label: 1203889119, occurrence: 51}, position: 0, pauses_before: 0, is_uncontended: false}, 51]
+        - &887 [&415 {id: &232 {actor: A, label: 1203889119, occurrence: 52}, position: 0, pauses_before: 0, is_uncontended: false}, 52]
+        - &888 [&416 {id: &233 {actor: A, label: 1203889119, occurrence: 53}, position: 0, pauses_before: 0, is_uncontended: false}, 53]
+        - &889 [&417 {id: &234 {actor: A, label: 1203889119, occurrence: 54}, position: 0, pauses_before: 0, is_uncontended: false}, 54]
+        - &890 [&418 {id: &235 {actor: A, label: 1203889119, occurrence: 55}, position: 0, pauses_before: 0, is_uncontended: false}, 55]
+        - &891 [&419 {id: &236 {actor: A, label: 1203889119, occurrence: 56}, position: 0, pauses_before: 0, is_uncontended: false}, 56]
+        - &892 [&420 {id: &237 {actor: A, label: 1203889119, occurrence: 57}, position: 0, pauses_before: 0, is_uncontended: false}, 57]
+        - &893 [&421 {id: &238 {actor: A, label: 1203889119, occurrence: 58}, position: 0, pauses_before: 0, is_uncontended: false}, 58]
+        - &894 [&422 {id: &239 {actor: A, label: 1203889119, occurrence: 59}, position: 0, pauses_before: 0, is_uncontended: false}, 59]
+        - &895 [&423 {id: &240 {actor: A, label: 1203889119, occurrence: 60}, position: 0, pauses_before: 0, is_uncontended: false}, 60]
+        - &896 [&424 {id: &241 {actor: A, label: 1203889119, occurrence: 61}, position: 0, pauses_before: 0, is_uncontended: false}, 61]
+        - &897 [&425 {id: &242 {actor: A, label: 1203889119, occurrence: 62}, position: 0, pauses_before: 0, is_uncontended: false}, 62]
+        - &898 [&426 {id: &243 {actor: A, label: 1203889119, occurrence: 63}, position: 0, pauses_before: 0, is_uncontended: false}, 63]
+        - &899 [&427 {id: &244 {actor: A, label: 1203889119, occurrence: 64}, position: 0, pauses_before: 0, is_uncontended: false}, 64]
+        - &900 [&428 {id: &245 {actor: A, label: 1203889119, occurrence: 65}, position: 0, pauses_before: 0, is_uncontended: false}, 65]
+        - &901 [&429 {id: &246 {actor: A, label: 1203889119, occurrence: 66}, position: 0, pauses_before: 0, is_uncontended: false}, 66]
+        - &902 [&430 {id: &247 {actor: A, label: 1203889119, occurrence: 67}, position: 0, pauses_before: 0, is_uncontended: false}, 67]
+        - &903 [&431 {id: &248 {actor: A, label: 1203889119, occurrence: 68}, position: 0, pauses_before: 0, is_uncontended: false}, 68]
+        - &904 [&432 {id: &249 {actor: A, label: 1203889119, occurrence: 69}, position: 0, pauses_before: 0, is_uncontended: false}, 69]
+        - &905 [&433 {id: &250 {actor: A, label: 1203889119, occurrence: 70}, position: 0, pauses_before: 0, is_uncontended: false}, 70]
+        - &906 [&434 {id: &251 {actor: A, label: 1203889119, occurrence: 71}, position: 0, pauses_before: 0, is_uncontended: false}, 71]
+        - &907 [&435 {id: &252 {actor: A, label: 1203889119, occurrence: 72}, position: 0, pauses_before: 0, is_uncontended: false}, 72]
+        - &908 [&436 {id: &253 {actor: A, label: 1203889119, occurrence: 73}, position: 0, pauses_before: 0, is_uncontended: false}, 73]
+        - &909 [&437 {id: &254 {actor: A, label: 1203889119, occurrence: 74}, position: 0, pauses_before: 0, is_uncontended: false}, 74]
+        - &910 [&438 {id: &255 {actor: A, label: 1203889119, occurrence: 75}, position: 0, pauses_before: 0, is_uncontended: false}, 75]
+        - &911 [&439 {id: &256 {actor: A, label: 1203889119, occurrence: 76}, position: 0, pauses_before: 0, is_uncontended: false}, 76]
+        - &912 [&440 {id: &257 {actor: A, label: 1203889119, occurrence: 77}, position: 0, pauses_before: 0, is_uncontended: false}, 77]
+        - &913 [&441 {id: &258 {actor: A, label: 1203889119, occurrence: 78}, position: 0, pauses_before: 0, is_uncontended: false}, 78]
+        - &914 [&442 {id: &259 {actor: A, label: 1203889119, occurrence: 79}, position: 0, pauses_before: 0, is_uncontended: false}, 79]
+        - &915 [&443 {id: &260 {actor: A, label: 1203889119, occurrence: 80}, position: 0, pauses_before: 0, is_uncontended: false}, 80]
+        - &916 [&444 {id: &261 {actor: A, label: 1203889119, occurrence: 81}, position: 0, pauses_before: 0, is_uncontended: false}, 81]
+        - &917 [&445 {id: &262 {actor: A, label: 1203889119, occurrence: 82}, position: 0, pauses_before: 0, is_uncontended: false}, 82]
+        - &918 [&446 {id: &263 {actor: A, label: 1203889119, occurrence: 83}, position: 0, pauses_before: 0, is_uncontended: false}, 83]
+        - &919 [&447 {id: &264 {actor: A, label: 1203889119, occurrence: 84}, position: 0, pauses_before: 0, is_uncontended: false}, 84]
+        - &920 [&448 {id: &265 {actor: A, label: 1203889119, occurrence: 85}, position: 0, pauses_before: 0, is_uncontended: false}, 85]
+        - &921 [&449 {id: &266 {actor: A, label: 1203889119, occurrence: 86}, position: 0, pauses_before: 0, is_uncontended: false}, 86]
+        - &922 [&450 {id: &267 {actor: A, label: 1203889119, occurrence: 87}, position: 0, pauses_before: 0, is_uncontended: false}, 87]
+        - &923 [&451 {id: &268 {actor: A, label: 1203889119, occurrence: 88}, position: 0, pauses_before: 0, is_uncontended: false}, 88]
+        - &924 [&452 {id: &269 {actor: A, label: 1203889119, occurrence: 89}, position: 0, pauses_before: 0, is_uncontended: false}, 89]
+        - &925 [&453 {id: &270 {actor: A, label: 1203889119, occurrence: 90}, position: 0, pauses_before: 0, is_uncontended: false}, 90]
+        - [&454 {id: &271 {actor: A, label: 1203889119, occurrence: 91}, position: 0, pauses_before: 0, is_uncontended: false}, 91]
+        - [&455 {id: &272 {actor: A, label: 1203889119, occurrence: 92}, position: 0, pauses_before: 0, is_uncontended: false}, 92]
+        - [&456 {id: &273 {actor: A, label: 1203889119, occurrence: 93}, position: 0, pauses_before: 0, is_uncontended: false}, 93]
+        - [&457 {id: &274 {actor: A, label: 1203889119, occurrence: 94}, position: 0, pauses_before: 0, is_uncontended: false}, 94]
+        - [&458 {id: &275 {actor: A, label: 1203889119, occurrence: 95}, position: 0, pauses_before: 0, is_uncontended: false}, 95]
+        - [&459 {id: &276 {actor: A, label: 1203889119, occurrence: 96}, position: 0, pauses_before: 0, is_uncontended: false}, 96]
+        - [&460 {id: &277 {actor: A, label: 1203889119, occurrence: 97}, position: 0, pauses_before: 0, is_uncontended: false}, 97]
+        - [&461 {id: &278 {actor: A, label: 1203889119, occurrence: 98}, position: 0, pauses_before: 0, is_uncontended: false}, 98]
+        - [&462 {id: &279 {actor: A, label: 1203889119, occurrence: 99}, position: 0, pauses_before: 0, is_uncontended: false}, 99]
+        - [&463 {id: &280 {actor: A, label: 1203889119, occurrence: 100}, position: 0, pauses_before: 0, is_uncontended: false}, 100]
+        - [&464 {id: &281 {actor: A, label: 1203889119, occurrence: 101}, position: 0, pauses_before: 0, is_uncontended: false}, 101]
+        - [&465 {id: &282 {actor: A, label: 1203889119, occurrence: 102}, position: 0, pauses_before: 0, is_uncontended: false}, 102]
+        - [&466 {id: &283 {actor: A, label: 1203889119, occurrence: 103}, position: 0, pauses_before: 0, is_uncontended: false}, 103]
+        - [&467 {id: &284 {actor: A, label: 1203889119, occurrence: 104}, position: 0, pauses_before: 0, is_uncontended: false}, 104]
+        - [&468 {id: &285 {actor: A, label: 1203889119, occurrence: 105}, position: 0, pauses_before: 0, is_uncontended: false}, 105]
+        - [&469 {id: &286 {actor: A, label: 1203889119, occurrence: 106}, position: 0, pauses_before: 0, is_uncontended: false}, 106]
+        - [&470 {id: &287 {actor: A, label: 1203889119, occurrence: 107}, position: 0, pauses_before: 0, is_uncontended: false}, 107]
+        - [&471 {id: &288 {actor: A, label: 1203889119, occurrence: 108}, position: 0, pauses_before: 0, is_uncontended: false}, 108]
+        - [&472 {id: &289 {actor: A, label: 1203889119, occurrence: 109}, position: 0, pauses_before: 0, is_uncontended: false}, 109]
+        - [&473 {id: &290 {actor: A, label: 1203889119, occurrence: 110}, position: 0, pauses_before: 0, is_uncontended: false}, 110]
+        - [&474 {id: &291 {actor: A, label: 1203889119, occurrence: 111}, position: 0, pauses_before: 0, is_uncontended: false}, 111]
+        - [&475 {id: &292 {actor: A, label: 1203889119, occurrence: 112}, position: 0, pauses_before: 0, is_uncontended: false}, 112]
+        - [&476 {id: &293 {actor: A, label: 1203889119, occurrence: 113}, position: 0, pauses_before: 0, is_uncontended: false}, 113]
+        - [&477 {id: &294 {actor: A, label: 1203889119, occurrence: 114}, position: 0, pauses_before: 0, is_uncontended: false}, 114]
+        - [&478 {id: &295 {actor: A, label: 1203889119, occurrence: 115}, position: 0, pauses_before: 0, is_uncontended: false}, 115]
+        - [&479 {id: &296 {actor: A, label: 1203889119, occurrence: 116}, position: 0, pauses_before: 0, is_uncontended: false}, 116]
+        - [&480 {id: &297 {actor: A, label: 1203889119, occurrence: 117}, position: 0, pauses_before: 0, is_uncontended: false}, 117]
+        - [&481 {id: &298 {actor: A, label: 1203889119, occurrence: 118}, position: 0, pauses_before: 0, is_uncontended: false}, 118]
+        - [&482 {id: &299 {actor: A, label: 1203889119, occurrence: 119}, position: 0, pauses_before: 0, is_uncontended: false}, 119]
+        - [&483 {id: &300 {actor: A, label: 1203889119, occurrence: 120}, position: 0, pauses_before: 0, is_uncontended: false}, 120]
+        - [&484 {id: &301 {actor: A, label: 1203889119, occurrence: 121}, position: 0, pauses_before: 0, is_uncontended: false}, 121]
+        - [&485 {id: &302 {actor: A, label: 1203889119, occurrence: 122}, position: 0, pauses_before: 0, is_uncontended: false}, 122]
+        - [&486 {id: &303 {actor: A, label: 1203889119, occurrence: 123}, position: 0, pauses_before: 0, is_uncontended: false}, 123]
+        - [&487 {id: &304 {actor: A, label: 1203889119, occurrence: 124}, position: 0, pauses_before: 0, is_uncontended: false}, 124]
+        - [&488 {id: &305 {actor: A, label: 1203889119, occurrence: 125}, position: 0, pauses_before: 0, is_uncontended: false}, 125]
+        - [&489 {id: &306 {actor: A, label: 1203889119, occurrence: 126}, position: 0, pauses_before: 0, is_uncontended: false}, 126]
+        - [&490 {id: &307 {actor: A, label: 1203889119, occurrence: 127}, position: 0, pauses_before: 0, is_uncontended: false}, 127]
+        - [&491 {id: &308 {actor: A, label: 1203889119, occurrence: 128}, position: 0, pauses_before: 0, is_uncontended: false}, 128]
+        - [&492 {id: &309 {actor: A, label: 1203889119, occurrence: 129}, position: 0, pauses_before: 0, is_uncontended: false}, 129]
+        - [&493 {id: &310 {actor: A, label: 1203889119, occurrence: 130}, position: 0, pauses_before: 0, is_uncontended: false}, 130]
+        - [&494 {id: &311 {actor: A, label: 1203889119, occurrence: 131}, position: 0, pauses_before: 0, is_uncontended: false}, 131]
+        - [&495 {id: &312 {actor: A, label: 1203889119, occurrence: 132}, position: 0, pauses_before: 0, is_uncontended: false}, 132]
+        - [&496 {id: &313 {actor: A, label: 1203889119, occurrence: 133}, position: 0, pauses_before: 0, is_uncontended: false}, 133]
+        - [&497 {id: &314 {actor: A, label: 1203889119, occurrence: 134}, position: 0, pauses_before: 0, is_uncontended: false}, 134]
+        - [&498 {id: &315 {actor: A, label: 1203889119, occurrence: 135}, position: 0, pauses_before: 0, is_uncontended: false}, 135]
+        - [&499 {id: &316 {actor: A, label: 1203889119, occurrence: 136}, position: 0, pauses_before: 0, is_uncontended: false}, 136]
+        - [&500 {id: &317 {actor: A, label: 1203889119, occurrence: 137}, position: 0, pauses_before: 0, is_uncontended: false}, 137]
+        - [&501 {id: &318 {actor: A, label: 1203889119, occurrence: 138}, position: 0, pauses_before: 0, is_uncontended: false}, 138]
+        - [&502 {id: &319 {actor: A, label: 1203889119, occurrence: 139}, position: 0, pauses_before: 0, is_uncontended: false}, 139]
+        - [&503 {id: &320 {actor: A, label: 1203889119, occurrence: 140}, position: 0, pauses_before: 0, is_uncontended: false}, 140]
+        - [&504 {id: &321 {actor: A, label: 1203889119, occurrence: 141}, position: 0, pauses_before: 0, is_uncontended: false}, 141]
+        - [&505 {id: &322 {actor: A, label: 1203889119, occurrence: 142}, position: 0, pauses_before: 0, is_uncontended: false}, 142]
+        - [&506 {id: &323 {actor: A, label: 1203889119, occurrence: 143}, position: 0, pauses_before: 0, is_uncontended: false}, 143]
+        - [&507 {id: &324 {actor: A, label: 1203889119, occurrence: 144}, position: 0, pauses_before: 0, is_uncontended: false}, 144]
+        - [&508 {id: &325 {actor: A, label: 1203889119, occurrence: 145}, position: 0, pauses_before: 0, is_uncontended: false}, 145]
+        - [&509 {id: &326 {actor: A, label: 1203889119, occurrence: 146}, position: 0, pauses_before: 0, is_uncontended: false}, 146]
+        - [&510 {id: &327 {actor: A, label: 1203889119, occurrence: 147}, position: 0, pauses_before: 0, is_uncontended: false}, 147]
+        - [&511 {id: &328 {actor: A, label: 1203889119, occurrence: 148}, position: 0, pauses_before: 0, is_uncontended: false}, 148]
+        - [&512 {id: &329 {actor: A, label: 1203889119, occurrence: 149}, position: 0, pauses_before: 0, is_uncontended: false}, 149]
+        - [&513 {id: &330 {actor: A, label: 1203889119, occurrence: 150}, position: 0, pauses_before: 0, is_uncontended: false}, 150]
+        - [&514 {id: &331 {actor: A, label: 1203889119, occurrence: 151}, position: 0, pauses_before: 0, is_uncontended: false}, 151]
+        - [&515 {id: &332 {actor: A, label: 1203889119, occurrence: 152}, position: 0, pauses_before: 0, is_uncontended: false}, 152]
+        - [&516 {id: &333 {actor: A, label: 1203889119, occurrence: 153}, position: 0, pauses_before: 0, is_uncontended: false}, 153]
+        - [&517 {id: &334 {actor: A, label: 1203889119, occurrence: 154}, position: 0, pauses_before: 0, is_uncontended: false}, 154]
+        - [&518 {id: &335 {actor: A, label: 1203889119, occurrence: 155}, position: 0, pauses_before: 0, is_uncontended: false}, 155]
+        - [&519 {id: &336 {actor: A, label: 1203889119, occurrence: 156}, position: 0, pauses_before: 0, is_uncontended: false}, 156]
+        - [&520 {id: &337 {actor: A, label: 1203889119, occurrence: 157}, position: 0, pauses_before: 0, is_uncontended: false}, 157]
+        - [&521 {id: &338 {actor: A, label: 1203889119, occurrence: 158}, position: 0, pauses_before: 0, is_uncontended: false}, 158]
+        - [&522 {id: &339 {actor: A, label: 1203889119, occurrence: 159}, position: 0, pauses_before: 0, is_uncontended: false}, 159]
+        - [&523 {id: &340 {actor: A, label: 4142018387, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 160]
+        - [&943 {id: &341 {actor: A, label: 84547509, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 161]
+        - [{id: &342 {actor: A, label: 3541808462, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 162]
+        - [{id: &17 {actor: B, label: 1203889119, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 163]
+        - [{id: &18 {actor: B, label: 1203889119, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: true}, 164]
+        - [{id: &19 {actor: B, label: 1203889119, occurrence: 2}, position: 1, pauses_before: 0, is_uncontended: true}, 165]
+        - [{id: &20 {actor: B, label: 1203889119, occurrence: 3}, position: 1, pauses_before: 0, is_uncontended: true}, 166]
+        - [{id: &21 {actor: B, label: 1203889119, occurrence: 4}, position: 1, pauses_before: 0, is_uncontended: true}, 167]
+        - [{id: &22 {actor: B, label: 1203889119, occurrence: 5}, position: 1, pauses_before: 0, is_uncontended: true}, 168]
+        - [{id: &23 {actor: B, label: 1203889119, occurrence: 6}, position: 1, pauses_before: 0, is_uncontended: true}, 169]
+        - [{id: &24 {actor: B, label: 1203889119, occurrence: 7}, position: 1, pauses_before: 0, is_uncontended: true}, 170]
+        - [{id: &25 {actor: B, label: 1203889119, occurrence: 8}, position: 1, pauses_before: 0, is_uncontended: true}, 171]
+        - [{id: &26 {actor: B, label: 1203889119, occurrence: 9}, position: 1, pauses_before: 0, is_uncontended: true}, 172]
+        - [{id: &27 {actor: B, label: 1203889119, occurrence: 10}, position: 1, pauses_before: 0, is_uncontended: true}, 173]
+        - [{id: &28 {actor: B, label: 1203889119, occurrence: 11}, position: 1, pauses_before: 0, is_uncontended: true}, 174]
+        - [{id: &29 {actor: B, label: 1203889119, occurrence: 12}, position: 1, pauses_before: 0, is_uncontended: true}, 175]
+        - [{id: &30 {actor: B, label: 1203889119, occurrence: 13}, position: 1, pauses_before: 0, is_uncontended: true}, 176]
+        - [{id: &31 {actor: B, label: 1203889119, occurrence: 14}, position: 1, pauses_before: 0, is_uncontended: true}, 177]
+        - [{id: &32 {actor: B, label: 1203889119, occurrence: 15}, position: 1, pauses_before: 0, is_uncontended: true}, 178]
+        - [{id: &33 {actor: B, label: 1203889119, occurrence: 16}, position: 1, pauses_before: 0, is_uncontended: true}, 179]
+        - [{id: &34 {actor: B, label: 1203889119, occurrence: 17}, position: 1, pauses_before: 0, is_uncontended: true}, 180]
+        - [{id: &35 {actor: B, label: 1203889119, occurrence: 18}, position: 1, pauses_before: 0, is_uncontended: true}, 181]
+        - [{id: &36 {actor: B, label: 1203889119, occurrence: 19}, position: 1, pauses_before: 0, is_uncontended: true}, 182]
+        - [{id: &37 {actor: B, label: 1203889119, occurrence: 20}, position: 1, pauses_before: 0, is_uncontended: true}, 183]
+        - [{id: &38 {actor: B, label: 1203889119, occurrence: 21}, position: 1, pauses_before: 0, is_uncontended: true}, 184]
+        - [{id: &39 {actor: B, label: 1203889119, occurrence: 22}, position: 1, pauses_before: 0, is_uncontended: true}, 185]
+        - [{id: &40 {actor: B, label: 1203889119, occurrence: 23}, position: 1, pauses_before: 0, is_uncontended: true}, 186]
+        - [{id: &41 {actor: B, label: 1203889119, occurrence: 24}, position: 1, pauses_before: 0, is_uncontended: true}, 187]
+        - [{id: &42 {actor: B, label: 1203889119, occurrence: 25}, position: 1, pauses_before: 0, is_uncontended: true}, 188]
+        - [{id: &43 {actor: B, label: 1203889119, occurrence: 26}, position: 1, pauses_before: 0, is_uncontended: true}, 189]
+        - [{id: &44 {actor: B, label: 1203889119, occurrence: 27}, position: 1, pauses_before: 0, is_uncontended: true}, 190]
+        - [{id: &45 {actor: B, label: 1203889119, occurrence: 28}, position: 1, pauses_before: 0, is_uncontended: true}, 191]
+        - [{id: &46 {actor: B, label: 1203889119, occurrence: 29}, position: 1, pauses_before: 0, is_uncontended: true}, 192]
+        - [{id: &47 {actor: B, label: 1203889119, occurrence: 30}, position: 1, pauses_before: 0, is_uncontended: true}, 193]
+        - [{id: &48 {actor: B, label: 1203889119, occurrence: 31}, position: 1, pauses_before: 0, is_uncontended: true}, 194]
+        - [{id: &49 {actor: B, label: 1203889119, occurrence: 32}, position: 1, pauses_before: 0, is_uncontended: true}, 195]
+        - [{id: &50 {actor: B, label: 1203889119, occurrence: 33}, position: 1, pauses_before: 0, is_uncontended: true}, 196]
+        - [{id: &51 {actor: B, label: 1203889119, occurrence: 34}, position: 1, pauses_before: 0, is_uncontended: true}, 197]
+        - [{id: &52 {actor: B, label: 1203889119, occurrence: 35}, position: 1, pauses_before: 0, is_uncontended: true}, 198]
+        - [{id: &53 {actor: B, label: 1203889119, occurrence: 36}, position: 1, pauses_before: 0, is_uncontended: true}, 199]
+        - [{id: &54 {actor: B, label: 1203889119, occurrence: 37}, position: 1, pauses_before: 0, is_uncontended: true}, 200]
+        - [{id: &55 {actor: B, label: 1203889119, occurrence: 38}, position: 1, pauses_before: 0, is_uncontended: true}, 201]
+        - [{id: &56 {actor: B, label: 1203889119, occurrence: 39}, position: 1, pauses_before: 0, is_uncontended: true}, 202]
+        - [{id: &57 {actor: B, label: 1203889119, occurrence: 40}, position: 1, pauses_before: 0, is_uncontended: true}, 203]
+        - [{id: &58 {actor: B, label: 1203889119, occurrence: 41}, position: 1, pauses_before: 0, is_uncontended: true}, 204]
+        - [{id: &59 {actor: B, label: 1203889119, occurrence: 42}, position: 1, pauses_before: 0, is_uncontended: true}, 205]
+        - [{id: &60 {actor: B, label: 1203889119, occurrence: 43}, position: 1, pauses_before: 0, is_uncontended: true}, 206]
+        - [{id: &61 {actor: B, label: 1203889119, occurrence: 44}, position: 1, pauses_before: 0, is_uncontended: true}, 207]
+        - [{id: &62 {actor: B, label: 1203889119, occurrence: 45}, position: 1, pauses_before: 0, is_uncontended: true}, 208]
+        - [{id: &63 {actor: B, label: 1203889119, occurrence: 46}, position: 1, pauses_before: 0, is_uncontended: true}, 209]
+        - [{id: &64 {actor: B, label: 1203889119, occurrence: 47}, position: 1, pauses_before: 0, is_uncontended: true}, 210]
+        - [{id: &65 {actor: B, label: 1203889119, occurrence: 48}, position: 1, pauses_before: 0, is_uncontended: true}, 211]
+        - [{id: &66 {actor: B, label: 1203889119, occurrence: 49}, position: 1, pauses_before: 0, is_uncontended: true}, 212]
+        - [{id: &67 {actor: B, label: 1203889119, occurrence: 50}, position: 1, pauses_before: 0, is_uncontended: true}, 213]
+        - [{id: &68 {actor: B, label: 1203889119, occurrence: 51}, position: 1, pauses_before: 0, is_uncontended: true}, 214]
+        - [{id: &69 {actor: B, label: 1203889119, occurrence: 52}, position: 1, pauses_before: 0, is_uncontended: true}, 215]
+        - [{id: &70 {actor: B, label: 1203889119, occurrence: 53}, position: 1, pauses_before: 0, is_uncontended: true}, 216]
+        - [{id: &71 {actor: B, label: 1203889119, occurrence: 54}, position: 1, pauses_before: 0, is_uncontended: true}, 217]
+        - [{id: &72 {actor: B, label: 1203889119, occurrence: 55}, position: 1, pauses_before: 0, is_uncontended: true}, 218]
+        - [{id: &73 {actor: B, label: 1203889119, occurrence: 56}, position: 1, pauses_before: 0, is_uncontended: true}, 219]
+        - [{id: &74 {actor: B, label: 1203889119, occurrence: 57}, position: 1, pauses_before: 0, is_uncontended: true}, 220]
+        - [{id: &75 {actor: B, label: 1203889119, occurrence: 58}, position: 1, pauses_before: 0, is_uncontended: true}, 221]
+        - [{id: &76 {actor: B, label: 1203889119, occurrence: 59}, position: 1, pauses_before: 0, is_uncontended: true}, 222]
+        - [{id: &77 {actor: B, label: 1203889119, occurrence: 60}, position: 1, pauses_before: 0, is_uncontended: true}, 223]
+        - [{id: &78 {actor: B, label: 1203889119, occurrence: 61}, position: 1, pauses_before: 0, is_uncontended: true}, 224]
+        - [{id: &79 {actor: B, label: 1203889119, occurrence: 62}, position: 1, pauses_before: 0, is_uncontended: true}, 225]
+        - [{id: &80 {actor: B, label: 1203889119, occurrence: 63}, position: 1, pauses_before: 0, is_uncontended: true}, 226]
+        - [{id: &81 {actor: B, label: 1203889119, occurrence: 64}, position: 1, pauses_before: 0, is_uncontended: true}, 227]
+        - [{id: &82 {actor: B, label: 1203889119, occurrence: 65}, position: 1, pauses_before: 0, is_uncontended: true}, 228]
+        - [{id: &83 {actor: B, label: 1203889119, occurrence: 66}, position: 1, pauses_before: 0, is_uncontended: true}, 229]
+        - [{id: &84 {actor: B, label: 1203889119, occurrence: 67}, position: 1, pauses_before: 0, is_uncontended: true}, 230]
+        - [{id: &85 {actor: B, label: 1203889119, occurrence: 68}, position: 1, pauses_before: 0, is_uncontended: true}, 231]
+        - [{id: &86 {actor: B, label: 1203889119, occurrence: 69}, position: 1, pauses_before: 0, is_uncontended: true}, 232]
+        - [{id: &87 {actor: B, label: 1203889119, occurrence: 70}, position: 1, pauses_before: 0, is_uncontended: true}, 233]
+        - [{id: &88 {actor: B, label: 1203889119, occurrence: 71}, position: 1, pauses_before: 0, is_uncontended: true}, 234]
+        - [{id: &89 {actor: B, label: 1203889119, occurrence: 72}, position: 1, pauses_before: 0, is_uncontended: true}, 235]
+        - [{id: &90 {actor: B, label: 1203889119, occurrence: 73}, position: 1, pauses_before: 0, is_uncontended: true}, 236]
+        - [{id: &91 {actor: B, label: 1203889119, occurrence: 74}, position: 1, pauses_before: 0, is_uncontended: true}, 237]
+        - [{id: &92 {actor: B, label: 1203889119, occurrence: 75}, position: 1, pauses_before: 0, is_uncontended: true}, 238]
+        - [{id: &93 {actor: B, label: 1203889119, occurrence: 76}, position: 1, pauses_before: 0, is_uncontended: true}, 239]
+        - [{id: &94 {actor: B, label: 1203889119, occurrence: 77}, position: 1, pauses_before: 0, is_uncontended: true}, 240]
+        - [{id: &95 {actor: B, label: 1203889119, occurrence: 78}, position: 1, pauses_before: 0, is_uncontended: true}, 241]
+        - [{id: &96 {actor: B, label: 1203889119, occurrence: 79}, position: 1, pauses_before: 0, is_uncontended: true}, 242]
+        - [{id: &97 {actor: B, label: 1203889119, occurrence: 80}, position: 1, pauses_before: 0, is_uncontended: true}, 243]
+        - [{id: &98 {actor: B, label: 1203889119, occurrence: 81}, position: 1, pauses_before: 0, is_uncontended: true}, 244]
+        - [{id: &99 {actor: B, label: 1203889119, occurrence: 82}, position: 1, pauses_before: 0, is_uncontended: true}, 245]
+        - [{id: &100 {actor: B, label: 1203889119, occurrence: 83}, position: 1, pauses_before: 0, is_uncontended: true}, 246]
+        - [{id: &101 {actor: B, label: 1203889119, occurrence: 84}, position: 1, pauses_before: 0, is_uncontended: true}, 247]
+        - [{id: &102 {actor: B, label: 1203889119, occurrence: 85}, position: 1, pauses_before: 0, is_uncontended: true}, 248]
+        - [{id: &103 {actor: B, label: 1203889119, occurrence: 86}, position: 1, pauses_before: 0, is_uncontended: true}, 249]
+        - [{id: &104 {actor: B, label: 1203889119, occurrence: 87}, position: 1, pauses_before: 0, is_uncontended: true}, 250]
+        - [{id: &105 {actor: B, label: 1203889119, occurrence: 88}, position: 1, pauses_before: 0, is_uncontended: true}, 251]
+        - [{id: &106 {actor: B, label: 1203889119, occurrence: 89}, position: 1, pauses_before: 0, is_uncontended: true}, 252]
+        - [{id: &107 {actor: B, label: 1203889119, occurrence: 90}, position: 1, pauses_before: 0, is_uncontended: true}, 253]
+        - [{id: &108 {actor: B, label: 1203889119, occurrence: 91}, position: 1, pauses_before: 0, is_uncontended: true}, 254]
+        - [{id: &109 {actor: B, label: 1203889119, occurrence: 92}, position: 1, pauses_before: 0, is_uncontended: true}, 255]
+        - [{id: &110 {actor: B, label: 1203889119, occurrence: 93}, position: 1, pauses_before: 0, is_uncontended: true}, 256]
+        - [{id: &111 {actor: B, label: 1203889119, occurrence: 94}, position: 1, pauses_before: 0, is_uncontended: true}, 257]
+        - [{id: &112 {actor: B, label: 1203889119, occurrence: 95}, position: 1, pauses_before: 0, is_uncontended: true}, 258]
+        - [{id: &113 {actor: B, label: 1203889119, occurrence: 96}, position: 1, pauses_before: 0, is_uncontended: true}, 259]
+        - [{id: &114 {actor: B, label: 1203889119, occurrence: 97}, position: 1, pauses_before: 0, is_uncontended: true}, 260]
+        - [{id: &115 {actor: B, label: 1203889119, occurrence: 98}, position: 1, pauses_before: 0, is_uncontended: true}, 261]
+        - [{id: &116 {actor: B, label: 1203889119, occurrence: 99}, position: 1, pauses_before: 0, is_uncontended: true}, 262]
+        - [{id: &117 {actor: B, label: 1203889119, occurrence: 100}, position: 1, pauses_before: 0, is_uncontended: true}, 263]
+        - [{id: &118 {actor: B, label: 1203889119, occurrence: 101}, position: 1, pauses_before: 0, is_uncontended: true}, 264]
+        - [{id: &119 {actor: B, label: 1203889119, occurrence: 102}, position: 1, pauses_before: 0, is_uncontended: true}, 265]
+        - [{id: &120 {actor: B, label: 1203889119, occurrence: 103}, position: 1, pauses_before: 0, is_uncontended: true}, 266]
+        - [{id: &121 {actor: B, label: 1203889119, occurrence: 104}, position: 1, pauses_before: 0, is_uncontended: true}, 267]
+        - [{id: &122 {actor: B, label: 1203889119, occurrence: 105}, position: 1, pauses_before: 0, is_uncontended: true}, 268]
+        - [{id: &123 {actor: B, label: 1203889119, occurrence: 106}, position: 1, pauses_before: 0, is_uncontended: true}, 269]
+        - [{id: &124 {actor: B, label: 1203889119, occurrence: 107}, position: 1, pauses_before: 0, is_uncontended: true}, 270]
+        - [{id: &125 {actor: B, label: 1203889119, occurrence: 108}, position: 1, pauses_before: 0, is_uncontended: true}, 271]
+        - [{id: &126 {actor: B, label: 1203889119, occurrence: 109}, position: 1, pauses_before: 0, is_uncontended: true}, 272]
+        - [{id: &127 {actor: B, label: 1203889119, occurrence: 110}, position: 1, pauses_before: 0, is_uncontended: true}, 273]
+        - [{id: &128 {actor: B, label: 1203889119, occurrence: 111}, position: 1, pauses_before: 0, is_uncontended: true}, 274]
+        - [{id: &129 {actor: B, label: 1203889119, occurrence: 112}, position: 1, pauses_before: 0, is_uncontended: true}, 275]
+        - [{id: &130 {actor: B, label: 1203889119, occurrence: 113}, position: 1, pauses_before: 0, is_uncontended: true}, 276]
+        - [{id: &131 {actor: B, label: 1203889119, occurrence: 114}, position: 1, pauses_before: 0, is_uncontended: true}, 277]
+        - [{id: &132 {actor: B, label: 1203889119, occurrence: 115}, position: 1, pauses_before: 0, is_uncontended: true}, 278]
+        - [{id: &133 {actor: B, label: 1203889119, occurrence: 116}, position: 1, pauses_before: 0, is_uncontended: true}, 279]
+        - [{id: &134 {actor: B, label: 1203889119, occurrence: 117}, position: 1, pauses_before: 0, is_uncontended: true}, 280]
+        - [{id: &135 {actor: B, label: 1203889119, occurrence: 118}, position: 1, pauses_before: 0, is_uncontended: true}, 281]
+        - [{id: &136 {actor: B, label: 1203889119, occurrence: 119}, position: 1, pauses_before: 0, is_uncontended: true}, 282]
+        - [{id: &137 {actor: B, label: 1203889119, occurrence: 120}, position: 1, pauses_before: 0, is_uncontended: true}, 283]
+        - [{id: &138 {actor: B, label: 1203889119, occurrence: 121}, position: 1, pauses_before: 0, is_uncontended: true}, 284]
+        - [{id: &139 {actor: B, label: 1203889119, occurrence: 122}, position: 1, pauses_before: 0, is_uncontended: true}, 285]
+        - [{id: &140 {actor: B, label: 1203889119, occurrence: 123}, position: 1, pauses_before: 0, is_uncontended: true}, 286]
+        - [{id: &141 {actor: B, label: 1203889119, occurrence: 124}, position: 1, pauses_before: 0, is_uncontended: true}, 287]
+        - [{id: &142 {actor: B, label: 1203889119, occurrence: 125}, position: 1, pauses_before: 0, is_uncontended: true}, 288]
+        - [{id: &143 {actor: B, label: 1203889119, occurrence: 126}, position: 1, pauses_before: 0, is_uncontended: true}, 289]
+        - [{id: &144 {actor: B, label: 1203889119, occurrence: 127}, position: 1, pauses_before: 0, is_uncontended: true}, 290]
+        - [{id: &145 {actor: B, label: 1203889119, occurrence: 128}, position: 1, pauses_before: 0, is_uncontended: true}, 291]
+        - [{id: &146 {actor: B, label: 1203889119, occurrence: 129}, position: 1, pauses_before: 0, is_uncontended: true}, 292]
+        - [{id: &147 {actor: B, label: 1203889119, occurrence: 130}, position: 1, pauses_before: 0, is_uncontended: true}, 293]
+        - [{id: &148 {actor: B, label: 1203889119, occurrence: 131}, position: 1, pauses_before: 0, is_uncontended: true}, 294]
+        - [{id: &149 {actor: B, label: 1203889119, occurrence: 132}, position: 1, pauses_before: 0, is_uncontended: true}, 295]
+        - [{id: &150 {actor: B, label: 1203889119, occurrence: 133}, position: 1, pauses_before: 0, is_uncontended: true}, 296]
+        - [{id: &151 {actor: B, label: 1203889119, occurrence: 134}, position: 1, pauses_before: 0, is_uncontended: true}, 297]
+        - [{id: &152 {actor: B, label: 1203889119, occurrence: 135}, position: 1, pauses_before: 0, is_uncontended: true}, 298]
+        - [{id: &153 {actor: B, label: 1203889119, occurrence: 136}, position: 1, pauses_before: 0, is_uncontended: true}, 299]
+        - [{id: &154 {actor: B, label: 1203889119, occurrence: 137}, position: 1, pauses_before: 0, is_uncontended: true}, 300]
+        - [{id: &155 {actor: B, label: 1203889119, occurrence: 138}, position: 1, pauses_before: 0, is_uncontended: true}, 301]
+        - [{id: &156 {actor: B, label: 1203889119, occurrence: 139}, position: 1, pauses_before: 0, is_uncontended: true}, 302]
+        - [{id: &157 {actor: B, label: 1203889119, occurrence: 140}, position: 1, pauses_before: 0, is_uncontended: true}, 303]
+        - [{id: &158 {actor: B, label: 1203889119, occurrence: 141}, position: 1, pauses_before: 0, is_uncontended: true}, 304]
+        - [{id: &159 {actor: B, label: 1203889119, occurrence: 142}, position: 1, pauses_before: 0, is_uncontended: true}, 305]
+        - [{id: &160 {actor: B, label: 1203889119, occurrence: 143}, position: 1, pauses_before: 0, is_uncontended: true}, 306]
+        - [{id: &161 {actor: B, label: 1203889119, occurrence: 144}, position: 1, pauses_before: 0, is_uncontended: true}, 307]
+        - [{id: &162 {actor: B, label: 1203889119, occurrence: 145}, position: 1, pauses_before: 0, is_uncontended: true}, 308]
+        - [{id: &163 {actor: B, label: 1203889119, occurrence: 146}, position: 1, pauses_before: 0, is_uncontended: true}, 309]
+        - [{id: &164 {actor: B, label: 1203889119, occurrence: 147}, position: 1, pauses_before: 0, is_uncontended: true}, 310]
+        - [{id: &165 {actor: B, label: 1203889119, occurrence: 148}, position: 1, pauses_before: 0, is_uncontended: true}, 311]
+        - [{id: &166 {actor: B, label: 1203889119, occurrence: 149}, position: 1, pauses_before: 0, is_uncontended: true}, 312]
+        - [{id: &167 {actor: B, label: 1203889119, occurrence: 150}, position: 1, pauses_before: 0, is_uncontended: true}, 313]
+        - [{id: &168 {actor: B, label: 1203889119, occurrence: 151}, position: 1, pauses_before: 0, is_uncontended: true}, 314]
+        - [{id: &169 {actor: B, label: 1203889119, occurrence: 152}, position: 1, pauses_before: 0, is_uncontended: true}, 315]
+        - [{id: &170 {actor: B, label: 1203889119, occurrence: 153}, position: 1, pauses_before: 0, is_uncontended: true}, 316]
+        - [{id: &171 {actor: B, label: 1203889119, occurrence: 154}, position: 1, pauses_before: 0, is_uncontended: true}, 317]
+        - [{id: &172 {actor: B, label: 1203889119, occurrence: 155}, position: 1, pauses_before: 0, is_uncontended: true}, 318]
+        - [{id: &173 {actor: B, label: 1203889119, occurrence: 156}, position: 1, pauses_before: 0, is_uncontended: true}, 319]
+        - [{id: &174 {actor: B, label: 1203889119, occurrence: 157}, position: 1, pauses_before: 0, is_uncontended: true}, 320]
+        - [{id: &175 {actor: B, label: 1203889119, occurrence: 158}, position: 1, pauses_before: 0, is_uncontended: true}, 321]
+        - [{id: &176 {actor: B, label: 1203889119, occurrence: 159}, position: 1, pauses_before: 0, is_uncontended: true}, 322]
+        - [{id: &177 {actor: B, label: 4142018387, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 323]
+        - [{id: &178 {actor: B, label: 84547509, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 324]
+        - [{id: &179 {actor: B, label: 3541808462, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 325]
+        reached: 0
+        exchanges: []
+        endings: &343 {A: &8 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *8}
+        logs: {}
+        state:
+          clock: {start: 1798582650.62117, length: 3.153653144836426}
+          changes: &344
+          - &349 {table: &9 {name: counters, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.counters, is_view: false}, row: ["1", "0"], count: -1}
+          - {table: *9, row: ["1", "2"], count: 1}
+          - &350 {table: &10 {name: meta, columns: [{name: name, is_key: true, data_type: "", is_generated: false}, {name: value, is_key: false, data_type: "", is_generated: false}], quoted: public.meta, is_view: false}, row: [seen, "0"], count: -1}
+          - &351 {table: *10, row: [seen, "1"], count: 1}
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: &345 [17168, 20275, 28918, 29887, 32817, 33385, 33465, 35749, 35759, 36133, 37209, 37801, 38767, 39415, 39531, 40177, 40997, 41437, 43653, 45285, 45551, 45733]
+          delay_queues: []
+          has_unread_keys: false
+      - plan: {order: [B, A], pauses: []}
+        fault: null
+        steps: &359
+        - &11 {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - &352 {slot: B, statement: *6, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *12, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &353 {slot: B, statement: *13, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &354 {slot: B, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &14 {slot: A, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - *14
+        - {slot: A, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *15, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *16, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &525 {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &360
+        - {Answered: 0}
+        - {Answered: 1}
+        - {Answered: 2}
+        - {Answered: 3}
+        - {Answered: 4}
+        - {Answered: 5}
+        - {Answered: 6}
+        - {Answered: 7}
+        - {Answered: 8}
+        - {Answered: 9}
+        - {Answered: 10}
+        - {Answered: 11}
+        - {Answered: 12}
+        - {Answered: 13}
+        - {Answered: 14}
+        - {Answered: 15}
+        - {Answered: 16}
+        - {Answered: 17}
+        - {Answered: 18}
+        - {Answered: 19}
+        - {Answered: 20}
+        - {Answered: 21}
+        - {Answered: 22}
+        - {Answered: 23}
+        - {Answered: 24}
+        - {Answered: 25}
+        - {Answered: 26}
+        - {Answered: 27}
+        - {Answered: 28}
+        - {Answered: 29}
+        - {Answered: 30}
+        - {Answered: 31}
+        - {Answered: 32}
+        - {Answered: 33}
+        - {Answered: 34}
+        - {Answered: 35}
+        - {Answered: 36}
+        - {Answered: 37}
+        - {Answered: 38}
+        - {Answered: 39}
+        - {Answered: 40}
+        - {Answered: 41}
+        - {Answered: 42}
+        - {Answered: 43}
+        - {Answered: 44}
+        - {Answered: 45}
+        - {Answered: 46}
+        - {Answered: 47}
+        - {Answered: 48}
+        - {Answered: 49}
+        - {Answered: 50}
+        - {Answered: 51}
+        - {Answered: 52}
+        - {Answered: 53}
+        - {Answered: 54}
+        - {Answered: 55}
+        - {Answered: 56}
+        - {Answered: 57}
+        - {Answered: 58}
+        - {Answered: 59}
+        - {Answered: 60}
+        - {Answered: 61}
+        - {Answered: 62}
+        - {Answered: 63}
+        - {Answered: 64}
+        - {Answered: 65}
+        - {Answered: 66}
+        - {Answered: 67}
+        - {Answered: 68}
+        - {Answered: 69}
+        - {Answered: 70}
+        - {Answered: 71}
+        - {Answered: 72}
+        - {Answered: 73}
+        - {Answered: 74}
+        - {Answered: 75}
+        - {Answered: 76}
+        - {Answered: 77}
+        - {Answered: 78}
+        - {Answered: 79}
+        - {Answered: 80}
+        - {Answered: 81}
+        - {Answered: 82}
+        - {Answered: 83}
+        - {Answered: 84}
+        - {Answered: 85}
+        - {Answered: 86}
+        - {Answered: 87}
+        - {Answered: 88}
+        - {Answered: 89}
+        - {Answered: 90}
+        - {Answered: 91}
+        - {Answered: 92}
+        - {Answered: 93}
+        - {Answered: 94}
+        - {Answered: 95}
+        - {Answered: 96}
+        - {Answered: 97}
+        - {Answered: 98}
+        - {Answered: 99}
+        - {Answered: 100}
+        - {Answered: 101}
+        - {Answered: 102}
+        - {Answered: 103}
+        - {Answered: 104}
+        - {Answered: 105}
+        - {Answered: 106}
+        - {Answered: 107}
+        - {Answered: 108}
+        - {Answered: 109}
+        - {Answered: 110}
+        - {Answered: 111}
+        - {Answered: 112}
+        - {Answered: 113}
+        - {Answered: 114}
+        - {Answered: 115}
+        - {Answered: 116}
+        - {Answered: 117}
+        - {Answered: 118}
+        - {Answered: 119}
+        - {Answered: 120}
+        - {Answered: 121}
+        - {Answered: 122}
+        - {Answered: 123}
+        - {Answered: 124}
+        - {Answered: 125}
+        - {Answered: 126}
+        - {Answered: 127}
+        - {Answered: 128}
+        - {Answered: 129}
+        - {Answered: 130}
+        - {Answered: 131}
+        - {Answered: 132}
+        - {Answered: 133}
+        - {Answered: 134}
+        - {Answered: 135}
+        - {Answered: 136}
+        - {Answered: 137}
+        - {Answered: 138}
+        - {Answered: 139}
+        - {Answered: 140}
+        - {Answered: 141}
+        - {Answered: 142}
+        - {Answered: 143}
+        - {Answered: 144}
+        - {Answered: 145}
+        - {Answered: 146}
+        - {Answered: 147}
+        - {Answered: 148}
+        - {Answered: 149}
+        - {Answered: 150}
+        - {Answered: 151}
+        - {Answered: 152}
+        - {Answered: 153}
+        - {Answered: 154}
+        - {Answered: 155}
+        - {Answered: 156}
+        - {Answered: 157}
+        - {Answered: 158}
+        - {Answered: 159}
+        - {Answered: 160}
+        - {Answered: 161}
+        - {Answered: 162}
+        - {Ended: B}
+        - {Answered: 163}
+        - {Answered: 164}
+        - {Answered: 165}
+        - {Answered: 166}
+        - {Answered: 167}
+        - {Answered: 168}
+        - {Answered: 169}
+        - {Answered: 170}
+        - {Answered: 171}
+        - {Answered: 172}
+        - {Answered: 173}
+        - {Answered: 174}
+        - {Answered: 175}
+        - {Answered: 176}
+        - {Answered: 177}
+        - {Answered: 178}
+        - {Answered: 179}
+        - {Answered: 180}
+        - {Answered: 181}
+        - {Answered: 182}
+        - {Answered: 183}
+        - {Answered: 184}
+        - {Answered: 185}
+        - {Answered: 186}
+        - {Answered: 187}
+        - {Answered: 188}
+        - {Answered: 189}
+        - {Answered: 190}
+        - {Answered: 191}
+        - {Answered: 192}
+        - {Answered: 193}
+        - {Answered: 194}
+        - {Answered: 195}
+        - {Answered: 196}
+        - {Answered: 197}
+        - {Answered: 198}
+        - {Answered: 199}
+        - {Answered: 200}
+        - {Answered: 201}
+        - {Answered: 202}
+        - {Answered: 203}
+        - {Answered: 204}
+        - {Answered: 205}
+        - {Answered: 206}
+        - {Answered: 207}
+        - {Answered: 208}
+        - {Answered: 209}
+        - {Answered: 210}
+        - {Answered: 211}
+        - {Answered: 212}
+        - {Answered: 213}
+        - {Answered: 214}
+        - {Answered: 215}
+        - {Answered: 216}
+        - {Answered: 217}
+        - {Answered: 218}
+        - {Answered: 219}
+        - {Answered: 220}
+        - {Answered: 221}
+        - {Answered: 222}
+        - {Answered: 223}
+        - {Answered: 224}
+        - {Answered: 225}
+        - {Answered: 226}
+        - {Answered: 227}
+        - {Answered: 228}
+        - {Answered: 229}
+        - {Answered: 230}
+        - {Answered: 231}
+        - {Answered: 232}
+        - {Answered: 233}
+        - {Answered: 234}
+        - {Answered: 235}
+        - {Answered: 236}
+        - {Answered: 237}
+        - {Answered: 238}
+        - {Answered: 239}
+        - {Answered: 240}
+        - {Answered: 241}
+        - {Answered: 242}
+        - {Answered: 243}
+        - {Answered: 244}
+        - {Answered: 245}
+        - {Answered: 246}
+        - {Answered: 247}
+        - {Answered: 248}
+        - {Answered: 249}
+        - {Answered: 250}
+        - {Answered: 251}
+        - {Answered: 252}
+        - {Answered: 253}
+        - {Answered: 254}
+        - {Answered: 255}
+        - {Answered: 256}
+        - {Answered: 257}
+        - {Answered: 258}
+        - {Answered: 259}
+        - {Answered: 260}
+        - {Answered: 261}
+        - {Answered: 262}
+        - {Answered: 263}
+        - {Answered: 264}
+        - {Answered: 265}
+        - {Answered: 266}
+        - {Answered: 267}
+        - {Answered: 268}
+        - {Answered: 269}
+        - {Answered: 270}
+        - {Answered: 271}
+        - {Answered: 272}
+        - {Answered: 273}
+        - {Answered: 274}
+        - {Answered: 275}
+        - {Answered: 276}
+        - {Answered: 277}
+        - {Answered: 278}
+        - {Answered: 279}
+        - {Answered: 280}
+        - {Answered: 281}
+        - {Answered: 282}
+        - {Answered: 283}
+        - {Answered: 284}
+        - {Answered: 285}
+        - {Answered: 286}
+        - {Answered: 287}
+        - {Answered: 288}
+        - {Answered: 289}
+        - {Answered: 290}
+        - {Answered: 291}
+        - {Answered: 292}
+        - {Answered: 293}
+        - {Answered: 294}
+        - {Answered: 295}
+        - {Answered: 296}
+        - {Answered: 297}
+        - {Answered: 298}
+        - {Answered: 299}
+        - {Answered: 300}
+        - {Answered: 301}
+        - {Answered: 302}
+        - {Answered: 303}
+        - {Answered: 304}
+        - {Answered: 305}
+        - {Answered: 306}
+        - {Answered: 307}
+        - {Answered: 308}
+        - {Answered: 309}
+        - {Answered: 310}
+        - {Answered: 311}
+        - {Answered: 312}
+        - {Answered: 313}
+        - {Answered: 314}
+        - {Answered: 315}
+        - {Answered: 316}
+        - {Answered: 317}
+        - {Answered: 318}
+        - {Answered: 319}
+        - {Answered: 320}
+        - {Answered: 321}
+        - {Answered: 322}
+        - {Answered: 323}
+        - {Answered: 324}
+        - {Answered: 325}
+        - {Ended: A}
+        trace: &361
+        - [{id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [{id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [{id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *20, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [{id: *22, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [{id: *23, position: 0, pauses_before: 0, is_uncontended: false}, 6]
+        - [{id: *24, position: 0, pauses_before: 0, is_uncontended: false}, 7]
+        - [{id: *25, position: 0, pauses_before: 0, is_uncontended: false}, 8]
+        - [{id: *26, position: 0, pauses_before: 0, is_uncontended: false}, 9]
+        - [{id: *27, position: 0, pauses_before: 0, is_uncontended: false}, 10]
+        - [{id: *28, position: 0, pauses_before: 0, is_uncontended: false}, 11]
+        - [{id: *29, position: 0, pauses_before: 0, is_uncontended: false}, 12]
+        - [{id: *30, position: 0, pauses_before: 0, is_uncontended: false}, 13]
+        - [{id: *31, position: 0, pauses_before: 0, is_uncontended: false}, 14]
+        - [{id: *32, position: 0, pauses_before: 0, is_uncontended: false}, 15]
+        - [{id: *33, position: 0, pauses_before: 0, is_uncontended: false}, 16]
+        - [{id: *34, position: 0, pauses_before: 0, is_uncontended: false}, 17]
+        - [{id: *35, position: 0, pauses_before: 0, is_uncontended: false}, 18]
+        - [{id: *36, position: 0, pauses_before: 0, is_uncontended: false}, 19]
+        - [{id: *37, position: 0, pauses_before: 0, is_uncontended: false}, 20]
+        - [{id: *38, position: 0, pauses_before: 0, is_uncontended: false}, 21]
+        - [{id: *39, position: 0, pauses_before: 0, is_uncontended: false}, 22]
+        - [{id: *40, position: 0, pauses_before: 0, is_uncontended: false}, 23]
+        - [{id: *41, position: 0, pauses_before: 0, is_uncontended: false}, 24]
+        - [{id: *42, position: 0, pauses_before: 0, is_uncontended: false}, 25]
+        - [{id: *43, position: 0, pauses_before: 0, is_uncontended: false}, 26]
+        - [{id: *44, position: 0, pauses_before: 0, is_uncontended: false}, 27]
+        - [{id: *45, position: 0, pauses_before: 0, is_uncontended: false}, 28]
+        - [{id: *46, position: 0, pauses_before: 0, is_uncontended: false}, 29]
+        - [{id: *47, position: 0, pauses_before: 0, is_uncontended: false}, 30]
+        - [{id: *48, position: 0, pauses_before: 0, is_uncontended: false}, 31]
+        - [{id: *49, position: 0, pauses_before: 0, is_uncontended: false}, 32]
+        - [{id: *50, position: 0, pauses_before: 0, is_uncontended: false}, 33]
+        - [{id: *51, position: 0, pauses_before: 0, is_uncontended: false}, 34]
+        - [{id: *52, position: 0, pauses_before: 0, is_uncontended: false}, 35]
+        - [{id: *53, position: 0, pauses_before: 0, is_uncontended: false}, 36]
+        - [{id: *54, position: 0, pauses_before: 0, is_uncontended: false}, 37]
+        - [{id: *55, position: 0, pauses_before: 0, is_uncontended: false}, 38]
+        - [{id: *56, position: 0, pauses_before: 0, is_uncontended: false}, 39]
+        - [{id: *57, position: 0, pauses_before: 0, is_uncontended: false}, 40]
+        - [{id: *58, position: 0, pauses_before: 0, is_uncontended: false}, 41]
+        - [{id: *59, position: 0, pauses_before: 0, is_uncontended: false}, 42]
+        - [{id: *60, position: 0, pauses_before: 0, is_uncontended: false}, 43]
+        - [{id: *61, position: 0, pauses_before: 0, is_uncontended: false}, 44]
+        - [{id: *62, position: 0, pauses_before: 0, is_uncontended: false}, 45]
+        - [{id: *63, position: 0, pauses_before: 0, is_uncontended: false}, 46]
+        - [{id: *64, position: 0, pauses_before: 0, is_uncontended: false}, 47]
+        - [{id: *65, position: 0, pauses_before: 0, is_uncontended: false}, 48]
+        - [{id: *66, position: 0, pauses_before: 0, is_uncontended: false}, 49]
+        - [{id: *67, position: 0, pauses_before: 0, is_uncontended: false}, 50]
+        - [{id: *68, position: 0, pauses_before: 0, is_uncontended: false}, 51]
+        - [{id: *69, position: 0, pauses_before: 0, is_uncontended: false}, 52]
+        - [{id: *70, position: 0, pauses_before: 0, is_uncontended: false}, 53]
+        - [{id: *71, position: 0, pauses_before: 0, is_uncontended: false}, 54]
+        - [{id: *72, position: 0, pauses_before: 0, is_uncontended: false}, 55]
+        - [{id: *73, position: 0, pauses_before: 0, is_uncontended: false}, 56]
+        - [{id: *74, position: 0, pauses_before: 0, is_uncontended: false}, 57]
+        - [{id: *75, position: 0, pauses_before: 0, is_uncontended: false}, 58]
+        - [{id: *76, position: 0, pauses_before: 0, is_uncontended: false}, 59]
+        - [{id: *77, position: 0, pauses_before: 0, is_uncontended: false}, 60]
+        - [{id: *78, position: 0, pauses_before: 0, is_uncontended: false}, 61]
+        - [{id: *79, position: 0, pauses_before: 0, is_uncontended: false}, 62]
+        - [{id: *80, position: 0, pauses_before: 0, is_uncontended: false}, 63]
+        - [{id: *81, position: 0, pauses_before: 0, is_uncontended: false}, 64]
+        - [{id: *82, position: 0, pauses_before: 0, is_uncontended: false}, 65]
+        - [{id: *83, position: 0, pauses_before: 0, is_uncontended: false}, 66]
+        - [{id: *84, position: 0, pauses_before: 0, is_uncontended: false}, 67]
+        - [{id: *85, position: 0, pauses_before: 0, is_uncontended: false}, 68]
+        - [{id: *86, position: 0, pauses_before: 0, is_uncontended: false}, 69]
+        - [{id: *87, position: 0, pauses_before: 0, is_uncontended: false}, 70]
+        - [{id: *88, position: 0, pauses_before: 0, is_uncontended: false}, 71]
+        - [{id: *89, position: 0, pauses_before: 0, is_uncontended: false}, 72]
+        - [{id: *90, position: 0, pauses_before: 0, is_uncontended: false}, 73]
+        - [{id: *91, position: 0, pauses_before: 0, is_uncontended: false}, 74]
+        - [{id: *92, position: 0, pauses_before: 0, is_uncontended: false}, 75]
+        - [{id: *93, position: 0, pauses_before: 0, is_uncontended: false}, 76]
+        - [{id: *94, position: 0, pauses_before: 0, is_uncontended: false}, 77]
+        - [{id: *95, position: 0, pauses_before: 0, is_uncontended: false}, 78]
+        - [{id: *96, position: 0, pauses_before: 0, is_uncontended: false}, 79]
+        - [{id: *97, position: 0, pauses_before: 0, is_uncontended: false}, 80]
+        - [{id: *98, position: 0, pauses_before: 0, is_uncontended: false}, 81]
+        - [{id: *99, position: 0, pauses_before: 0, is_uncontended: false}, 82]
+        - [{id: *100, position: 0, pauses_before: 0, is_uncontended: false}, 83]
+        - [{id: *101, position: 0, pauses_before: 0, is_uncontended: false}, 84]
+        - [{id: *102, position: 0, pauses_before: 0, is_uncontended: false}, 85]
+        - [{id: *103, position: 0, pauses_before: 0, is_uncontended: false}, 86]
+        - [{id: *104, position: 0, pauses_before: 0, is_uncontended: false}, 87]
+        - [{id: *105, position: 0, pauses_before: 0, is_uncontended: false}, 88]
+        - [{id: *106, position: 0, pauses_before: 0, is_uncontended: false}, 89]
+        - [{id: *107, position: 0, pauses_before: 0, is_uncontended: false}, 90]
+        - [{id: *108, position: 0, pauses_before: 0, is_uncontended: false}, 91]
+        - [{id: *109, position: 0, pauses_before: 0, is_uncontended: false}, 92]
+        - [{id: *110, position: 0, pauses_before: 0, is_uncontended: false}, 93]
+        - [{id: *111, position: 0, pauses_before: 0, is_uncontended: false}, 94]
+        - [{id: *112, position: 0, pauses_before: 0, is_uncontended: false}, 95]
+        - [{id: *113, position: 0, pauses_before: 0, is_uncontended: false}, 96]
+        - [{id: *114, position: 0, pauses_before: 0, is_uncontended: false}, 97]
+        - [{id: *115, position: 0, pauses_before: 0, is_uncontended: false}, 98]
+        - [{id: *116, position: 0, pauses_before: 0, is_uncontended: false}, 99]
+        - [{id: *117, position: 0, pauses_before: 0, is_uncontended: false}, 100]
+        - [{id: *118, position: 0, pauses_before: 0, is_uncontended: false}, 101]
+        - [{id: *119, position: 0, pauses_before: 0, is_uncontended: false}, 102]
+        - [{id: *120, position: 0, pauses_before: 0, is_uncontended: false}, 103]
+        - [{id: *121, position: 0, pauses_before: 0, is_uncontended: false}, 104]
+        - [{id: *122, position: 0, pauses_before: 0, is_uncontended: false}, 105]
+        - [{id: *123, position: 0, pauses_before: 0, is_uncontended: false}, 106]
+        - [{id: *124, position: 0, pauses_before: 0, is_uncontended: false}, 107]
+        - [{id: *125, position: 0, pauses_before: 0, is_uncontended: false}, 108]
+        - [{id: *126, position: 0, pauses_before: 0, is_uncontended: false}, 109]
+        - [{id: *127, position: 0, pauses_before: 0, is_uncontended: false}, 110]
+        - [{id: *128, position: 0, pauses_before: 0, is_uncontended: false}, 111]
+        - [{id: *129, position: 0, pauses_before: 0, is_uncontended: false}, 112]
+        - [{id: *130, position: 0, pauses_before: 0, is_uncontended: false}, 113]
+        - [{id: *131, position: 0, pauses_before: 0, is_uncontended: false}, 114]
+        - [{id: *132, position: 0, pauses_before: 0, is_uncontended: false}, 115]
+        - [{id: *133, position: 0, pauses_before: 0, is_uncontended: false}, 116]
+        - [{id: *134, position: 0, pauses_before: 0, is_uncontended: false}, 117]
+        - [{id: *135, position: 0, pauses_before: 0, is_uncontended: false}, 118]
+        - [{id: *136, position: 0, pauses_before: 0, is_uncontended: false}, 119]
+        - [{id: *137, position: 0, pauses_before: 0, is_uncontended: false}, 120]
+        - [{id: *138, position: 0, pauses_before: 0, is_uncontended: false}, 121]
+        - [{id: *139, position: 0, pauses_before: 0, is_uncontended: false}, 122]
+        - [{id: *140, position: 0, pauses_before: 0, is_uncontended: false}, 123]
+        - [{id: *141, position: 0, pauses_before: 0, is_uncontended: false}, 124]
+        - [{id: *142, position: 0, pauses_before: 0, is_uncontended: false}, 125]
+        - [{id: *143, position: 0, pauses_before: 0, is_uncontended: false}, 126]
+        - [{id: *144, position: 0, pauses_before: 0, is_uncontended: false}, 127]
+        - [{id: *145, position: 0, pauses_before: 0, is_uncontended: false}, 128]
+        - [{id: *146, position: 0, pauses_before: 0, is_uncontended: false}, 129]
+        - [{id: *147, position: 0, pauses_before: 0, is_uncontended: false}, 130]
+        - [{id: *148, position: 0, pauses_before: 0, is_uncontended: false}, 131]
+        - [{id: *149, position: 0, pauses_before: 0, is_uncontended: false}, 132]
+        - [{id: *150, position: 0, pauses_before: 0, is_uncontended: false}, 133]
+        - [{id: *151, position: 0, pauses_before: 0, is_uncontended: false}, 134]
+        - [{id: *152, position: 0, pauses_before: 0, is_uncontended: false}, 135]
+        - [{id: *153, position: 0, pauses_before: 0, is_uncontended: false}, 136]
+        - [{id: *154, position: 0, pauses_before: 0, is_uncontended: false}, 137]
+        - [{id: *155, position: 0, pauses_before: 0, is_uncontended: false}, 138]
+        - [{id: *156, position: 0, pauses_before: 0, is_uncontended: false}, 139]
+        - [{id: *157, position: 0, pauses_before: 0, is_uncontended: false}, 140]
+        - [{id: *158, position: 0, pauses_before: 0, is_uncontended: false}, 141]
+        - [{id: *159, position: 0, pauses_before: 0, is_uncontended: false}, 142]
+        - [{id: *160, position: 0, pauses_before: 0, is_uncontended: false}, 143]
+        - [{id: *161, position: 0, pauses_before: 0, is_uncontended: false}, 144]
+        - [{id: *162, position: 0, pauses_before: 0, is_uncontended: false}, 145]
+        - [{id: *163, position: 0, pauses_before: 0, is_uncontended: false}, 146]
+        - [{id: *164, position: 0, pauses_before: 0, is_uncontended: false}, 147]
+        - [{id: *165, position: 0, pauses_before: 0, is_uncontended: false}, 148]
+        - [{id: *166, position: 0, pauses_before: 0, is_uncontended: false}, 149]
+        - [{id: *167, position: 0, pauses_before: 0, is_uncontended: false}, 150]
+        - [{id: *168, position: 0, pauses_before: 0, is_uncontended: false}, 151]
+        - [{id: *169, position: 0, pauses_before: 0, is_uncontended: false}, 152]
+        - [{id: *170, position: 0, pauses_before: 0, is_uncontended: false}, 153]
+        - [{id: *171, position: 0, pauses_before: 0, is_uncontended: false}, 154]
+        - [{id: *172, position: 0, pauses_before: 0, is_uncontended: false}, 155]
+        - [{id: *173, position: 0, pauses_before: 0, is_uncontended: false}, 156]
+        - [{id: *174, position: 0, pauses_before: 0, is_uncontended: false}, 157]
+        - [{id: *175, position: 0, pauses_before: 0, is_uncontended: false}, 158]
+        - [{id: *176, position: 0, pauses_before: 0, is_uncontended: false}, 159]
+        - [{id: *177, position: 0, pauses_before: 0, is_uncontended: false}, 160]
+        - [{id: *178, position: 0, pauses_before: 0, is_uncontended: false}, 161]
+        - [{id: *179, position: 0, pauses_before: 0, is_uncontended: false}, 162]
+        - [{id: *180, position: 1, pauses_before: 0, is_uncontended: true}, 163]
+        - [{id: *181, position: 1, pauses_before: 0, is_uncontended: true}, 164]
+        - [{id: *182, position: 1, pauses_before: 0, is_uncontended: true}, 165]
+        - [{id: *183, position: 1, pauses_before: 0, is_uncontended: true}, 166]
+        - [{id: *184, position: 1, pauses_before: 0, is_uncontended: true}, 167]
+        - [{id: *185, position: 1, pauses_before: 0, is_uncontended: true}, 168]
+        - [{id: *186, position: 1, pauses_before: 0, is_uncontended: true}, 169]
+        - [{id: *187, position: 1, pauses_before: 0, is_uncontended: true}, 170]
+        - [{id: *188, position: 1, pauses_before: 0, is_uncontended: true}, 171]
+        - [{id: *189, position: 1, pauses_before: 0, is_uncontended: true}, 172]
+        - [{id: *190, position: 1, pauses_before: 0, is_uncontended: true}, 173]
+        - [{id: *191, position: 1, pauses_before: 0, is_uncontended: true}, 174]
+        - [{id: *192, position: 1, pauses_before: 0, is_uncontended: true}, 175]
+        - [{id: *193, position: 1, pauses_before: 0, is_uncontended: true}, 176]
+        - [{id: *194, position: 1, pauses_before: 0, is_uncontended: true}, 177]
+        - [{id: *195, position: 1, pauses_before: 0, is_uncontended: true}, 178]
+        - [{id: *196, position: 1, pauses_before: 0, is_uncontended: true}, 179]
+        - [{id: *197, position: 1, pauses_before: 0, is_uncontended: true}, 180]
+        - [{id: *198, position: 1, pauses_before: 0, is_uncontended: true}, 181]
+        - [{id: *199, position: 1, pauses_before: 0, is_uncontended: true}, 182]
+        - [{id: *200, position: 1, pauses_before: 0, is_uncontended: true}, 183]
+        - [{id: *201, position: 1, pauses_before: 0, is_uncontended: true}, 184]
+        - [{id: *202, position: 1, pauses_before: 0, is_uncontended: true}, 185]
+        - [{id: *203, position: 1, pauses_before: 0, is_uncontended: true}, 186]
+        - [{id: *204, position: 1, pauses_before: 0, is_uncontended: true}, 187]
+        - [{id: *205, position: 1, pauses_before: 0, is_uncontended: true}, 188]
+        - [{id: *206, position: 1, pauses_before: 0, is_uncontended: true}, 189]
+        - [{id: *207, position: 1, pauses_before: 0, is_uncontended: true}, 190]
+        - [{id: *208, position: 1, pauses_before: 0, is_uncontended: true}, 191]
+        - [{id: *209, position: 1, pauses_before: 0, is_uncontended: true}, 192]
+        - [{id: *210, position: 1, pauses_before: 0, is_uncontended: true}, 193]
+        - [{id: *211, position: 1, pauses_before: 0, is_uncontended: true}, 194]
+        - [{id: *212, position: 1, pauses_before: 0, is_uncontended: true}, 195]
+        - [{id: *213, position: 1, pauses_before: 0, is_uncontended: true}, 196]
+        - [{id: *214, position: 1, pauses_before: 0, is_uncontended: true}, 197]
+        - [{id: *215, position: 1, pauses_before: 0, is_uncontended: true}, 198]
+        - [{id: *216, position: 1, pauses_before: 0, is_uncontended: true}, 199]
+        - [{id: *217, position: 1, pauses_before: 0, is_uncontended: true}, 200]
+        - [{id: *218, position: 1, pauses_before: 0, is_uncontended: true}, 201]
+        - [{id: *219, position: 1, pauses_before: 0, is_uncontended: true}, 202]
+        - [{id: *220, position: 1, pauses_before: 0, is_uncontended: true}, 203]
+        - [{id: *221, position: 1, pauses_before: 0, is_uncontended: true}, 204]
+        - [{id: *222, position: 1, pauses_before: 0, is_uncontended: true}, 205]
+        - [{id: *223, position: 1, pauses_before: 0, is_uncontended: true}, 206]
+        - [{id: *224, position: 1, pauses_before: 0, is_uncontended: true}, 207]
+        - [{id: *225, position: 1, pauses_before: 0, is_uncontended: true}, 208]
+        - [{id: *226, position: 1, pauses_before: 0, is_uncontended: true}, 209]
+        - [{id: *227, position: 1, pauses_before: 0, is_uncontended: true}, 210]
+        - [{id: *228, position: 1, pauses_before: 0, is_uncontended: true}, 211]
+        - [{id: *229, position: 1, pauses_before: 0, is_uncontended: true}, 212]
+        - [{id: *230, position: 1, pauses_before: 0, is_uncontended: true}, 213]
+        - [{id: *231, position: 1, pauses_before: 0, is_uncontended: true}, 214]
+        - [{id: *232, position: 1, pauses_before: 0, is_uncontended: true}, 215]
+        - [{id: *233, position: 1, pauses_before: 0, is_uncontended: true}, 216]
+        - [{id: *234, position: 1, pauses_before: 0, is_uncontended: true}, 217]
+        - [{id: *235, position: 1, pauses_before: 0, is_uncontended: true}, 218]
+        - [{id: *236, position: 1, pauses_before: 0, is_uncontended: true}, 219]
+        - [{id: *237, position: 1, pauses_before: 0, is_uncontended: true}, 220]
+        - [{id: *238, position: 1, pauses_before: 0, is_uncontended: true}, 221]
+        - [{id: *239, position: 1, pauses_before: 0, is_uncontended: true}, 222]
+        - [{id: *240, position: 1, pauses_before: 0, is_uncontended: true}, 223]
+        - [{id: *241, position: 1, pauses_before: 0, is_uncontended: true}, 224]
+        - [{id: *242, position: 1, pauses_before: 0, is_uncontended: true}, 225]
+        - [{id: *243, position: 1, pauses_before: 0, is_uncontended: true}, 226]
+        - [{id: *244, position: 1, pauses_before: 0, is_uncontended: true}, 227]
+        - [{id: *245, position: 1, pauses_before: 0, is_uncontended: true}, 228]
+        - [{id: *246, position: 1, pauses_before: 0, is_uncontended: true}, 229]
+        - [{id: *247, position: 1, pauses_before: 0, is_uncontended: true}, 230]
+        - [{id: *248, position: 1, pauses_before: 0, is_uncontended: true}, 231]
+        - [{id: *249, position: 1, pauses_before: 0, is_uncontended: true}, 232]
+        - [{id: *250, position: 1, pauses_before: 0, is_uncontended: true}, 233]
+        - [{id: *251, position: 1, pauses_before: 0, is_uncontended: true}, 234]
+        - [{id: *252, position: 1, pauses_before: 0, is_uncontended: true}, 235]
+        - [{id: *253, position: 1, pauses_before: 0, is_uncontended: true}, 236]
+        - [{id: *254, position: 1, pauses_before: 0, is_uncontended: true}, 237]
+        - [{id: *255, position: 1, pauses_before: 0, is_uncontended: true}, 238]
+        - [{id: *256, position: 1, pauses_before: 0, is_uncontended: true}, 239]
+        - [{id: *257, position: 1, pauses_before: 0, is_uncontended: true}, 240]
+        - [{id: *258, position: 1, pauses_before: 0, is_uncontended: true}, 241]
+        - [{id: *259, position: 1, pauses_before: 0, is_uncontended: true}, 242]
+        - [{id: *260, position: 1, pauses_before: 0, is_uncontended: true}, 243]
+        - [{id: *261, position: 1, pauses_before: 0, is_uncontended: true}, 244]
+        - [{id: *262, position: 1, pauses_before: 0, is_uncontended: true}, 245]
+        - [{id: *263, position: 1, pauses_before: 0, is_uncontended: true}, 246]
+        - [{id: *264, position: 1, pauses_before: 0, is_uncontended: true}, 247]
+        - [{id: *265, position: 1, pauses_before: 0, is_uncontended: true}, 248]
+        - [{id: *266, position: 1, pauses_before: 0, is_uncontended: true}, 249]
+        - [{id: *267, position: 1, pauses_before: 0, is_uncontended: true}, 250]
+        - [{id: *268, position: 1, pauses_before: 0, is_uncontended: true}, 251]
+        - [{id: *269, position: 1, pauses_before: 0, is_uncontended: true}, 252]
+        - [{id: *270, position: 1, pauses_before: 0, is_uncontended: true}, 253]
+        - [{id: *271, position: 1, pauses_before: 0, is_uncontended: true}, 254]
+        - [{id: *272, position: 1, pauses_before: 0, is_uncontended: true}, 255]
+        - [{id: *273, position: 1, pauses_before: 0, is_uncontended: true}, 256]
+        - [{id: *274, position: 1, pauses_before: 0, is_uncontended: true}, 257]
+        - [{id: *275, position: 1, pauses_before: 0, is_uncontended: true}, 258]
+        - [{id: *276, position: 1, pauses_before: 0, is_uncontended: true}, 259]
+        - [{id: *277, position: 1, pauses_before: 0, is_uncontended: true}, 260]
+        - [{id: *278, position: 1, pauses_before: 0, is_uncontended: true}, 261]
+        - [{id: *279, position: 1, pauses_before: 0, is_uncontended: true}, 262]
+        - [{id: *280, position: 1, pauses_before: 0, is_uncontended: true}, 263]
+        - [{id: *281, position: 1, pauses_before: 0, is_uncontended: true}, 264]
+        - [{id: *282, position: 1, pauses_before: 0, is_uncontended: true}, 265]
+        - [{id: *283, position: 1, pauses_before: 0, is_uncontended: true}, 266]
+        - [{id: *284, position: 1, pauses_before: 0, is_uncontended: true}, 267]
+        - [{id: *285, position: 1, pauses_before: 0, is_uncontended: true}, 268]
+        - [{id: *286, position: 1, pauses_before: 0, is_uncontended: true}, 269]
+        - [{id: *287, position: 1, pauses_before: 0, is_uncontended: true}, 270]
+        - [{id: *288, position: 1, pauses_before: 0, is_uncontended: true}, 271]
+        - [{id: *289, position: 1, pauses_before: 0, is_uncontended: true}, 272]
+        - [{id: *290, position: 1, pauses_before: 0, is_uncontended: true}, 273]
+        - [{id: *291, position: 1, pauses_before: 0, is_uncontended: true}, 274]
+        - [{id: *292, position: 1, pauses_before: 0, is_uncontended: true}, 275]
+        - [{id: *293, position: 1, pauses_before: 0, is_uncontended: true}, 276]
+        - [{id: *294, position: 1, pauses_before: 0, is_uncontended: true}, 277]
+        - [{id: *295, position: 1, pauses_before: 0, is_uncontended: true}, 278]
+        - [{id: *296, position: 1, pauses_before: 0, is_uncontended: true}, 279]
+        - [{id: *297, position: 1, pauses_before: 0, is_uncontended: true}, 280]
+        - [{id: *298, position: 1, pauses_before: 0, is_uncontended: true}, 281]
+        - [{id: *299, position: 1, pauses_before: 0, is_uncontended: true}, 282]
+        - [{id: *300, position: 1, pauses_before: 0, is_uncontended: true}, 283]
+        - [{id: *301, position: 1, pauses_before: 0, is_uncontended: true}, 284]
+        - [{id: *302, position: 1, pauses_before: 0, is_uncontended: true}, 285]
+        - [{id: *303, position: 1, pauses_before: 0, is_uncontended: true}, 286]
+        - [{id: *304, position: 1, pauses_before: 0, is_uncontended: true}, 287]
+        - [{id: *305, position: 1, pauses_before: 0, is_uncontended: true}, 288]
+        - [{id: *306, position: 1, pauses_before: 0, is_uncontended: true}, 289]
+        - [{id: *307, position: 1, pauses_before: 0, is_uncontended: true}, 290]
+        - [{id: *308, position: 1, pauses_before: 0, is_uncontended: true}, 291]
+        - [{id: *309, position: 1, pauses_before: 0, is_uncontended: true}, 292]
+        - [{id: *310, position: 1, pauses_before: 0, is_uncontended: true}, 293]
+        - [{id: *311, position: 1, pauses_before: 0, is_uncontended: true}, 294]
+        - [{id: *312, position: 1, pauses_before: 0, is_uncontended: true}, 295]
+        - [{id: *313, position: 1, pauses_before: 0, is_uncontended: true}, 296]
+        - [{id: *314, position: 1, pauses_before: 0, is_uncontended: true}, 297]
+        - [{id: *315, position: 1, pauses_before: 0, is_uncontended: true}, 298]
+        - [{id: *316, position: 1, pauses_before: 0, is_uncontended: true}, 299]
+        - [{id: *317, position: 1, pauses_before: 0, is_uncontended: true}, 300]
+        - [{id: *318, position: 1, pauses_before: 0, is_uncontended: true}, 301]
+        - [{id: *319, position: 1, pauses_before: 0, is_uncontended: true}, 302]
+        - [{id: *320, position: 1, pauses_before: 0, is_uncontended: true}, 303]
+        - [{id: *321, position: 1, pauses_before: 0, is_uncontended: true}, 304]
+        - [{id: *322, position: 1, pauses_before: 0, is_uncontended: true}, 305]
+        - [{id: *323, position: 1, pauses_before: 0, is_uncontended: true}, 306]
+        - [{id: *324, position: 1, pauses_before: 0, is_uncontended: true}, 307]
+        - [{id: *325, position: 1, pauses_before: 0, is_uncontended: true}, 308]
+        - [{id: *326, position: 1, pauses_before: 0, is_uncontended: true}, 309]
+        - [{id: *327, position: 1, pauses_before: 0, is_uncontended: true}, 310]
+        - [{id: *328, position: 1, pauses_before: 0, is_uncontended: true}, 311]
+        - [{id: *329, position: 1, pauses_before: 0, is_uncontended: true}, 312]
+        - [{id: *330, position: 1, pauses_before: 0, is_uncontended: true}, 313]
+        - [{id: *331, position: 1, pauses_before: 0, is_uncontended: true}, 314]
+        - [{id: *332, position: 1, pauses_before: 0, is_uncontended: true}, 315]
+        - [{id: *333, position: 1, pauses_before: 0, is_uncontended: true}, 316]
+        - [{id: *334, position: 1, pauses_before: 0, is_uncontended: true}, 317]
+        - [{id: *335, position: 1, pauses_before: 0, is_uncontended: true}, 318]
+        - [{id: *336, position: 1, pauses_before: 0, is_uncontended: true}, 319]
+        - [{id: *337, position: 1, pauses_before: 0, is_uncontended: true}, 320]
+        - [{id: *338, position: 1, pauses_before: 0, is_uncontended: true}, 321]
+        - [{id: *339, position: 1, pauses_before: 0, is_uncontended: true}, 322]
+        - [{id: *340, position: 1, pauses_before: 0, is_uncontended: true}, 323]
+        - [{id: *341, position: 1, pauses_before: 0, is_uncontended: true}, 324]
+        - [{id: *342, position: 1, pauses_before: 0, is_uncontended: true}, 325]
+        reached: 0
+        exchanges: []
+        endings: *343
+        logs: {}
+        state:
+          clock: {start: 1798582653.7901535, length: 4.5424089431762695}
+          changes: *344
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *345
+          delay_queues: []
+          has_unread_keys: false
+      - plan: {order: [A], pauses: []}
+        fault: null
+        steps:
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *1
+        - *346
+        - *347
+        - *348
+        events:
+        - {Answered: 0}
+        - {Answered: 1}
+        - {Answered: 2}
+        - {Answered: 3}
+        - {Answered: 4}
+        - {Answered: 5}
+        - {Answered: 6}
+        - {Answered: 7}
+        - {Answered: 8}
+        - {Answered: 9}
+        - {Answered: 10}
+        - {Answered: 11}
+        - {Answered: 12}
+        - {Answered: 13}
+        - {Answered: 14}
+        - {Answered: 15}
+        - {Answered: 16}
+        - {Answered: 17}
+        - {Answered: 18}
+        - {Answered: 19}
+        - {Answered: 20}
+        - {Answered: 21}
+        - {Answered: 22}
+        - {Answered: 23}
+        - {Answered: 24}
+        - {Answered: 25}
+        - {Answered: 26}
+        - {Answered: 27}
+        - {Answered: 28}
+        - {Answered: 29}
+        - {Answered: 30}
+        - {Answered: 31}
+        - {Answered: 32}
+        - {Answered: 33}
+        - {Answered: 34}
+        - {Answered: 35}
+        - {Answered: 36}
+        - {Answered: 37}
+        - {Answered: 38}
+        - {Answered: 39}
+        - {Answered: 40}
+        - {Answered: 41}
+        - {Answered: 42}
+        - {Answered: 43}
+        - {Answered: 44}
+        - {Answered: 45}
+        - {Answered: 46}
+        - {Answered: 47}
+        - {Answered: 48}
+        - {Answered: 49}
+        - {Answered: 50}
+        - {Answered: 51}
+        - {Answered: 52}
+        - {Answered: 53}
+        - {Answered: 54}
+        - {Answered: 55}
+        - {Answered: 56}
+        - {Answered: 57}
+        - {Answered: 58}
+        - {Answered: 59}
+        - {Answered: 60}
+        - {Answered: 61}
+        - {Answered: 62}
+        - {Answered: 63}
+        - {Answered: 64}
+        - {Answered: 65}
+        - {Answered: 66}
+        - {Answered: 67}
+        - {Answered: 68}
+        - {Answered: 69}
+        - {Answered: 70}
+        - {Answered: 71}
+        - {Answered: 72}
+        - {Answered: 73}
+        - {Answered: 74}
+        - {Answered: 75}
+        - {Answered: 76}
+        - {Answered: 77}
+        - {Answered: 78}
+        - {Answered: 79}
+        - {Answered: 80}
+        - {Answered: 81}
+        - {Answered: 82}
+        - {Answered: 83}
+        - {Answered: 84}
+        - {Answered: 85}
+        - {Answered: 86}
+        - {Answered: 87}
+        - {Answered: 88}
+        - {Answered: 89}
+        - {Answered: 90}
+        - {Answered: 91}
+        - {Answered: 92}
+        - {Answered: 93}
+        - {Answered: 94}
+        - {Answered: 95}
+        - {Answered: 96}
+        - {Answered: 97}
+        - {Answered: 98}
+        - {Answered: 99}
+        - {Answered: 100}
+        - {Answered: 101}
+        - {Answered: 102}
+        - {Answered: 103}
+        - {Answered: 104}
+        - {Answered: 105}
+        - {Answered: 106}
+        - {Answered: 107}
+        - {Answered: 108}
+        - {Answered: 109}
+        - {Answered: 110}
+        - {Answered: 111}
+        - {Answered: 112}
+        - {Answered: 113}
+        - {Answered: 114}
+        - {Answered: 115}
+        - {Answered: 116}
+        - {Answered: 117}
+        - {Answered: 118}
+        - {Answered: 119}
+        - {Answered: 120}
+        - {Answered: 121}
+        - {Answered: 122}
+        - {Answered: 123}
+        - {Answered: 124}
+        - {Answered: 125}
+        - {Answered: 126}
+        - {Answered: 127}
+        - {Answered: 128}
+        - {Answered: 129}
+        - {Answered: 130}
+        - {Answered: 131}
+        - {Answered: 132}
+        - {Answered: 133}
+        - {Answered: 134}
+        - {Answered: 135}
+        - {Answered: 136}
+        - {Answered: 137}
+        - {Answered: 138}
+        - {Answered: 139}
+        - {Answered: 140}
+        - {Answered: 141}
+        - {Answered: 142}
+        - {Answered: 143}
+        - {Answered: 144}
+        - {Answered: 145}
+        - {Answered: 146}
+        - {Answered: 147}
+        - {Answered: 148}
+        - {Answered: 149}
+        - {Answered: 150}
+        - {Answered: 151}
+        - {Answered: 152}
+        - {Answered: 153}
+        - {Answered: 154}
+        - {Answered: 155}
+        - {Answered: 156}
+        - {Answered: 157}
+        - {Answered: 158}
+        - {Answered: 159}
+        - {Answered: 160}
+        - {Answered: 161}
+        - {Answered: 162}
+        - {Ended: A}
+        trace:
+        - [{id: *180, position: 0, pauses_before: 0, is_uncontended: true}, 0]
+        - [{id: *181, position: 0, pauses_before: 0, is_uncontended: true}, 1]
+        - [{id: *182, position: 0, pauses_before: 0, is_uncontended: true}, 2]
+        - [{id: *183, position: 0, pauses_before: 0, is_uncontended: true}, 3]
+        - [{id: *184, position: 0, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *185, position: 0, pauses_before: 0, is_uncontended: true}, 5]
+        - [{id: *186, position: 0, pauses_before: 0, is_uncontended: true}, 6]
+        - [{id: *187, position: 0, pauses_before: 0, is_uncontended: true}, 7]
+        - [{id: *188, position: 0, pauses_before: 0, is_uncontended: true}, 8]
+        - [{id: *189, position: 0, pauses_before: 0, is_uncontended: true}, 9]
+        - [{id: *190, position: 0, pauses_before: 0, is_uncontended: true}, 10]
+        - [{id: *191, position: 0, pauses_before: 0, is_uncontended: true}, 11]
+        - [{id: *192, position: 0, pauses_before: 0, is_uncontended: true}, 12]
+        - [{id: *193, position: 0, pauses_before: 0, is_uncontended: true}, 13]
+        - [{id: *194, position: 0, pauses_before: 0, is_uncontended: true}, 14]
+        - [{id: *195, position: 0, pauses_before: 0, is_uncontended: true}, 15]
+        - [{id: *196, position: 0, pauses_before: 0, is_uncontended: true}, 16]
+        - [{id: *197, position: 0, pauses_before: 0, is_uncontended: true}, 17]
+        - [{id: *198, position: 0, pauses_before: 0, is_uncontended: true}, 18]
+        - [{id: *199, position: 0, pauses_before: 0, is_uncontended: true}, 19]
+        - [{id: *200, position: 0, pauses_before: 0, is_uncontended: true}, 20]
+        - [{id: *201, position: 0, pauses_before: 0, is_uncontended: true}, 21]
+        - [{id: *202, position: 0, pauses_before: 0, is_uncontended: true}, 22]
+        - [{id: *203, position: 0, pauses_before: 0, is_uncontended: true}, 23]
+        - [{id: *204, position: 0, pauses_before: 0, is_uncontended: true}, 24]
+        - [{id: *205, position: 0, pauses_before: 0, is_uncontended: true}, 25]
+        - [{id: *206, position: 0, pauses_before: 0, is_uncontended: true}, 26]
+        - [{id: *207, position: 0, pauses_before: 0, is_uncontended: true}, 27]
+        - [{id: *208, position: 0, pauses_before: 0, is_uncontended: true}, 28]
+        - [{id: *209, position: 0, pauses_before: 0, is_uncontended: true}, 29]
+        - [{id: *210, position: 0, pauses_before: 0, is_uncontended: true}, 30]
+        - [{id: *211, position: 0, pauses_before: 0, is_uncontended: true}, 31]
+        - [{id: *212, position: 0, pauses_before: 0, is_uncontended: true}, 32]
+        - [{id: *213, position: 0, pauses_before: 0, is_uncontended: true}, 33]
+        - [{id: *214, position: 0, pauses_before: 0, is_uncontended: true}, 34]
+        - [{id: *215, position: 0, pauses_before: 0, is_uncontended: true}, 35]
+        - [{id: *216, position: 0, pauses_before: 0, is_uncontended: true}, 36]
+        - [{id: *217, position: 0, pauses_before: 0, is_uncontended: true}, 37]
+        - [{id: *218, position: 0, pauses_before: 0, is_uncontended: true}, 38]
+        - [{id: *219, position: 0, pauses_before: 0, is_uncontended: true}, 39]
+        - [{id: *220, position: 0, pauses_before: 0, is_uncontended: true}, 40]
+        - [{id: *221, position: 0, pauses_before: 0, is_uncontended: true}, 41]
+        - [{id: *222, position: 0, pauses_before: 0, is_uncontended: true}, 42]
+        - [{id: *223, position: 0, pauses_before: 0, is_uncontended: true}, 43]
+        - [{id: *224, position: 0, pauses_before: 0, is_uncontended: true}, 44]
+        - [{id: *225, position: 0, pauses_before: 0, is_uncontended: true}, 45]
+        - [{id: *226, position: 0, pauses_before: 0, is_uncontended: true}, 46]
+        - [{id: *227, position: 0, pauses_before: 0, is_uncontended: true}, 47]
+        - [{id: *228, position: 0, pauses_before: 0, is_uncontended: true}, 48]
+        - [{id: *229, position: 0, pauses_before: 0, is_uncontended: true}, 49]
+        - [{id: *230, position: 0, pauses_before: 0, is_uncontended: true}, 50]
+        - [{id: *231, position: 0, pauses_before: 0, is_uncontended: true}, 51]
+        - [{id: *232, position: 0, pauses_before: 0, is_uncontended: true}, 52]
+        - [{id: *233, position: 0, pauses_before: 0, is_uncontended: true}, 53]
+        - [{id: *234, position: 0, pauses_before: 0, is_uncontended: true}, 54]
+        - [{id: *235, position: 0, pauses_before: 0, is_uncontended: true}, 55]
+        - [{id: *236, position: 0, pauses_before: 0, is_uncontended: true}, 56]
+        - [{id: *237, position: 0, pauses_before: 0, is_uncontended: true}, 57]
+        - [{id: *238, position: 0, pauses_before: 0, is_uncontended: true}, 58]
+        - [{id: *239, position: 0, pauses_before: 0, is_uncontended: true}, 59]
+        - [{id: *240, position: 0, pauses_before: 0, is_uncontended: true}, 60]
+        - [{id: *241, position: 0, pauses_before: 0, is_uncontended: true}, 61]
+        - [{id: *242, position: 0, pauses_before: 0, is_uncontended: true}, 62]
+        - [{id: *243, position: 0, pauses_before: 0, is_uncontended: true}, 63]
+        - [{id: *244, position: 0, pauses_before: 0, is_uncontended: true}, 64]
+        - [{id: *245, position: 0, pauses_before: 0, is_uncontended: true}, 65]
+        - [{id: *246, position: 0, pauses_before: 0, is_uncontended: true}, 66]
+        - [{id: *247, position: 0, pauses_before: 0, is_uncontended: true}, 67]
+        - [{id: *248, position: 0, pauses_before: 0, is_uncontended: true}, 68]
+        - [{id: *249, position: 0, pauses_before: 0, is_uncontended: true}, 69]
+        - [{id: *250, position: 0, pauses_before: 0, is_uncontended: true}, 70]
+        - [{id: *251, position: 0, pauses_before: 0, is_uncontended: true}, 71]
+        - [{id: *252, position: 0, pauses_before: 0, is_uncontended: true}, 72]
+        - [{id: *253, position: 0, pauses_before: 0, is_uncontended: true}, 73]
+        - [{id: *254, position: 0, pauses_before: 0, is_uncontended: true}, 74]
+        - [{id: *255, position: 0, pauses_before: 0, is_uncontended: true}, 75]
+        - [{id: *256, position: 0, pauses_before: 0, is_uncontended: true}, 76]
+        - [{id: *257, position: 0, pauses_before: 0, is_uncontended: true}, 77]
+        - [{id: *258, position: 0, pauses_before: 0, is_uncontended: true}, 78]
+        - [{id: *259, position: 0, pauses_before: 0, is_uncontended: true}, 79]
+        - [{id: *260, position: 0, pauses_before: 0, is_uncontended: true}, 80]
+        - [{id: *261, position: 0, pauses_before: 0, is_uncontended: true}, 81]
+        - [{id: *262, position: 0, pauses_before: 0, is_uncontended: true}, 82]
+        - [{id: *263, position: 0, pauses_before: 0, is_uncontended: true}, 83]
+        - [{id: *264, position: 0, pauses_before: 0, is_uncontended: true}, 84]
+        - [{id: *265, position: 0, pauses_before: 0, is_uncontended: true}, 85]
+        - [{id: *266, position: 0, pauses_before: 0, is_uncontended: true}, 86]
+        - [{id: *267, position: 0, pauses_before: 0, is_uncontended: true}, 87]
+        - [{id: *268, position: 0, pauses_before: 0, is_uncontended: true}, 88]
+        - [{id: *269, position: 0, pauses_before: 0, is_uncontended: true}, 89]
+        - [{id: *270, position: 0, pauses_before: 0, is_uncontended: true}, 90]
+        - [{id: *271, position: 0, pauses_before: 0, is_uncontended: true}, 91]
+        - [{id: *272, position: 0, pauses_before: 0, is_uncontended: true}, 92]
+        - [{id: *273, position: 0, pauses_before: 0, is_uncontended: true}, 93]
+        - [{id: *274, position: 0, pauses_before: 0, is_uncontended: true}, 94]
+        - [{id: *275, position: 0, pauses_before: 0, is_uncontended: true}, 95]
+        - [{id: *276, position: 0, pauses_before: 0, is_uncontended: true}, 96]
+        - [{id: *277, position: 0, pauses_before: 0, is_uncontended: true}, 97]
+        - [{id: *278, position: 0, pauses_before: 0, is_uncontended: true}, 98]
+        - [{id: *279, position: 0, pauses_before: 0, is_uncontended: true}, 99]
+        - [{id: *280, position: 0, pauses_before: 0, is_uncontended: true}, 100]
+        - [{id: *281, position: 0, pauses_before: 0, is_uncontended: true}, 101]
+        - [{id: *282, position: 0, pauses_before: 0, is_uncontended: true}, 102]
+        - [{id: *283, position: 0, pauses_before: 0, is_uncontended: true}, 103]
+        - [{id: *284, position: 0, pauses_before: 0, is_uncontended: true}, 104]
+        - [{id: *285, position: 0, pauses_before: 0, is_uncontended: true}, 105]
+        - [{id: *286, position: 0, pauses_before: 0, is_uncontended: true}, 106]
+        - [{id: *287, position: 0, pauses_before: 0, is_uncontended: true}, 107]
+        - [{id: *288, position: 0, pauses_before: 0, is_uncontended: true}, 108]
+        - [{id: *289, position: 0, pauses_before: 0, is_uncontended: true}, 109]
+        - [{id: *290, position: 0, pauses_before: 0, is_uncontended: true}, 110]
+        - [{id: *291, position: 0, pauses_before: 0, is_uncontended: true}, 111]
+        - [{id: *292, position: 0, pauses_before: 0, is_uncontended: true}, 112]
+        - [{id: *293, position: 0, pauses_before: 0, is_uncontended: true}, 113]
+        - [{id: *294, position: 0, pauses_before: 0, is_uncontended: true}, 114]
+        - [{id: *295, position: 0, pauses_before: 0, is_uncontended: true}, 115]
+        - [{id: *296, position: 0, pauses_before: 0, is_uncontended: true}, 116]
+        - [{id: *297, position: 0, pauses_before: 0, is_uncontended: true}, 117]
+        - [{id: *298, position: 0, pauses_before: 0, is_uncontended: true}, 118]
+        - [{id: *299, position: 0, pauses_before: 0, is_uncontended: true}, 119]
+        - [{id: *300, position: 0, pauses_before: 0, is_uncontended: true}, 120]
+        - [{id: *301, position: 0, pauses_before: 0, is_uncontended: true}, 121]
+        - [{id: *302, position: 0, pauses_before: 0, is_uncontended: true}, 122]
+        - [{id: *303, position: 0, pauses_before: 0, is_uncontended: true}, 123]
+        - [{id: *304, position: 0, pauses_before: 0, is_uncontended: true}, 124]
+        - [{id: *305, position: 0, pauses_before: 0, is_uncontended: true}, 125]
+        - [{id: *306, position: 0, pauses_before: 0, is_uncontended: true}, 126]
+        - [{id: *307, position: 0, pauses_before: 0, is_uncontended: true}, 127]
+        - [{id: *308, position: 0, pauses_before: 0, is_uncontended: true}, 128]
+        - [{id: *309, position: 0, pauses_before: 0, is_uncontended: true}, 129]
+        - [{id: *310, position: 0, pauses_before: 0, is_uncontended: true}, 130]
+        - [{id: *311, position: 0, pauses_before: 0, is_uncontended: true}, 131]
+        - [{id: *312, position: 0, pauses_before: 0, is_uncontended: true}, 132]
+        - [{id: *313, position: 0, pauses_before: 0, is_uncontended: true}, 133]
+        - [{id: *314, position: 0, pauses_before: 0, is_uncontended: true}, 134]
+        - [{id: *315, position: 0, pauses_before: 0, is_uncontended: true}, 135]
+        - [{id: *316, position: 0, pauses_before: 0, is_uncontended: true}, 136]
+        - [{id: *317, position: 0, pauses_before: 0, is_uncontended: true}, 137]
+        - [{id: *318, position: 0, pauses_before: 0, is_uncontended: true}, 138]
+        - [{id: *319, position: 0, pauses_before: 0, is_uncontended: true}, 139]
+        - [{id: *320, position: 0, pauses_before: 0, is_uncontended: true}, 140]
+        - [{id: *321, position: 0, pauses_before: 0, is_uncontended: true}, 141]
+        - [{id: *322, position: 0, pauses_before: 0, is_uncontended: true}, 142]
+        - [{id: *323, position: 0, pauses_before: 0, is_uncontended: true}, 143]
+        - [{id: *324, position: 0, pauses_before: 0, is_uncontended: true}, 144]
+        - [{id: *325, position: 0, pauses_before: 0, is_uncontended: true}, 145]
+        - [{id: *326, position: 0, pauses_before: 0, is_uncontended: true}, 146]
+        - [{id: *327, position: 0, pauses_before: 0, is_uncontended: true}, 147]
+        - [{id: *328, position: 0, pauses_before: 0, is_uncontended: true}, 148]
+        - [{id: *329, position: 0, pauses_before: 0, is_uncontended: true}, 149]
+        - [{id: *330, position: 0, pauses_before: 0, is_uncontended: true}, 150]
+        - [{id: *331, position: 0, pauses_before: 0, is_uncontended: true}, 151]
+        - [{id: *332, position: 0, pauses_before: 0, is_uncontended: true}, 152]
+        - [{id: *333, position: 0, pauses_before: 0, is_uncontended: true}, 153]
+        - [{id: *334, position: 0, pauses_before: 0, is_uncontended: true}, 154]
+        - [{id: *335, position: 0, pauses_before: 0, is_uncontended: true}, 155]
+        - [{id: *336, position: 0, pauses_before: 0, is_uncontended: true}, 156]
+        - [{id: *337, position: 0, pauses_before: 0, is_uncontended: true}, 157]
+        - [{id: *338, position: 0, pauses_before: 0, is_uncontended: true}, 158]
+        - [{id: *339, position: 0, pauses_before: 0, is_uncontended: true}, 159]
+        - [{id: *340, position: 0, pauses_before: 0, is_uncontended: true}, 160]
+        - [{id: *341, position: 0, pauses_before: 0, is_uncontended: true}, 161]
+        - [{id: *342, position: 0, pauses_before: 0, is_uncontended: true}, 162]
+        reached: 0
+        exchanges: []
+        endings: {A: *8}
+        logs: {}
+        state:
+          clock: {start: 1798582658.3646367, length: 2.157552480697632}
+          changes: &355
+          - *349
+          - {table: *9, row: ["1", "1"], count: 1}
+          - *350
+          - *351
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *345
+          delay_queues: []
+          has_unread_keys: false
+      - plan: {order: [B], pauses: []}
+        fault: null
+        steps:
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *11
+        - *352
+        - *353
+        - *354
+        events:
+        - {Answered: 0}
+        - {Answered: 1}
+        - {Answered: 2}
+        - {Answered: 3}
+        - {Answered: 4}
+        - {Answered: 5}
+        - {Answered: 6}
+        - {Answered: 7}
+        - {Answered: 8}
+        - {Answered: 9}
+        - {Answered: 10}
+        - {Answered: 11}
+        - {Answered: 12}
+        - {Answered: 13}
+        - {Answered: 14}
+        - {Answered: 15}
+        - {Answered: 16}
+        - {Answered: 17}
+        - {Answered: 18}
+        - {Answered: 19}
+        - {Answered: 20}
+        - {Answered: 21}
+        - {Answered: 22}
+        - {Answered: 23}
+        - {Answered: 24}
+        - {Answered: 25}
+        - {Answered: 26}
+        - {Answered: 27}
+        - {Answered: 28}
+        - {Answered: 29}
+        - {Answered: 30}
+        - {Answered: 31}
+        - {Answered: 32}
+        - {Answered: 33}
+        - {Answered: 34}
+        - {Answered: 35}
+        - {Answered: 36}
+        - {Answered: 37}
+        - {Answered: 38}
+        - {Answered: 39}
+        - {Answered: 40}
+        - {Answered: 41}
+        - {Answered: 42}
+        - {Answered: 43}
+        - {Answered: 44}
+        - {Answered: 45}
+        - {Answered: 46}
+        - {Answered: 47}
+        - {Answered: 48}
+        - {Answered: 49}
+        - {Answered: 50}
+        - {Answered: 51}
+        - {Answered: 52}
+        - {Answered: 53}
+        - {Answered: 54}
+        - {Answered: 55}
+        - {Answered: 56}
+        - {Answered: 57}
+        - {Answered: 58}
+        - {Answered: 59}
+        - {Answered: 60}
+        - {Answered: 61}
+        - {Answered: 62}
+        - {Answered: 63}
+        - {Answered: 64}
+        - {Answered: 65}
+        - {Answered: 66}
+        - {Answered: 67}
+        - {Answered: 68}
+        - {Answered: 69}
+        - {Answered: 70}
+        - {Answered: 71}
+        - {Answered: 72}
+        - {Answered: 73}
+        - {Answered: 74}
+        - {Answered: 75}
+        - {Answered: 76}
+        - {Answered: 77}
+        - {Answered: 78}
+        - {Answered: 79}
+        - {Answered: 80}
+        - {Answered: 81}
+        - {Answered: 82}
+        - {Answered: 83}
+        - {Answered: 84}
+        - {Answered: 85}
+        - {Answered: 86}
+        - {Answered: 87}
+        - {Answered: 88}
+        - {Answered: 89}
+        - {Answered: 90}
+        - {Answered: 91}
+        - {Answered: 92}
+        - {Answered: 93}
+        - {Answered: 94}
+        - {Answered: 95}
+        - {Answered: 96}
+        - {Answered: 97}
+        - {Answered: 98}
+        - {Answered: 99}
+        - {Answered: 100}
+        - {Answered: 101}
+        - {Answered: 102}
+        - {Answered: 103}
+        - {Answered: 104}
+        - {Answered: 105}
+        - {Answered: 106}
+        - {Answered: 107}
+        - {Answered: 108}
+        - {Answered: 109}
+        - {Answered: 110}
+        - {Answered: 111}
+        - {Answered: 112}
+        - {Answered: 113}
+        - {Answered: 114}
+        - {Answered: 115}
+        - {Answered: 116}
+        - {Answered: 117}
+        - {Answered: 118}
+        - {Answered: 119}
+        - {Answered: 120}
+        - {Answered: 121}
+        - {Answered: 122}
+        - {Answered: 123}
+        - {Answered: 124}
+        - {Answered: 125}
+        - {Answered: 126}
+        - {Answered: 127}
+        - {Answered: 128}
+        - {Answered: 129}
+        - {Answered: 130}
+        - {Answered: 131}
+        - {Answered: 132}
+        - {Answered: 133}
+        - {Answered: 134}
+        - {Answered: 135}
+        - {Answered: 136}
+        - {Answered: 137}
+        - {Answered: 138}
+        - {Answered: 139}
+        - {Answered: 140}
+        - {Answered: 141}
+        - {Answered: 142}
+        - {Answered: 143}
+        - {Answered: 144}
+        - {Answered: 145}
+        - {Answered: 146}
+        - {Answered: 147}
+        - {Answered: 148}
+        - {Answered: 149}
+        - {Answered: 150}
+        - {Answered: 151}
+        - {Answered: 152}
+        - {Answered: 153}
+        - {Answered: 154}
+        - {Answered: 155}
+        - {Answered: 156}
+        - {Answered: 157}
+        - {Answered: 158}
+        - {Answered: 159}
+        - {Answered: 160}
+        - {Answered: 161}
+        - {Answered: 162}
+        - {Ended: B}
+        trace:
+        - [{id: *17, position: 0, pauses_before: 0, is_uncontended: true}, 0]
+        - [{id: *18, position: 0, pauses_before: 0, is_uncontended: true}, 1]
+        - [{id: *19, position: 0, pauses_before: 0, is_uncontended: true}, 2]
+        - [{id: *20, position: 0, pauses_before: 0, is_uncontended: true}, 3]
+        - [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *22, position: 0, pauses_before: 0, is_uncontended: true}, 5]
+        - [{id: *23, position: 0, pauses_before: 0, is_uncontended: true}, 6]
+        - [{id: *24, position: 0, pauses_before: 0, is_uncontended: true}, 7]
+        - [{id: *25, position: 0, pauses_before: 0, is_uncontended: true}, 8]
+        - [{id: *26, position: 0, pauses_before: 0, is_uncontended: true}, 9]
+        - [{id: *27, position: 0, pauses_before: 0, is_uncontended: true}, 10]
+        - [{id: *28, position: 0, pauses_before: 0, is_uncontended: true}, 11]
+        - [{id: *29, position: 0, pauses_before: 0, is_uncontended: true}, 12]
+        - [{id: *30, position: 0, pauses_before: 0, is_uncontended: true}, 13]
+        - [{id: *31, position: 0, pauses_before: 0, is_uncontended: true}, 14]
+        - [{id: *32, position: 0, pauses_before: 0, is_uncontended: true}, 15]
+        - [{id: *33, position: 0, pauses_before: 0, is_uncontended: true}, 16]
+        - [{id: *34, position: 0, pauses_before: 0, is_uncontended: true}, 17]
+        - [{id: *35, position: 0, pauses_before: 0, is_uncontended: true}, 18]
+        - [{id: *36, position: 0, pauses_before: 0, is_uncontended: true}, 19]
+        - [{id: *37, position: 0, pauses_before: 0, is_uncontended: true}, 20]
+        - [{id: *38, position: 0, pauses_before: 0, is_uncontended: true}, 21]
+        - [{id: *39, position: 0, pauses_before: 0, is_uncontended: true}, 22]
+        - [{id: *40, position: 0, pauses_before: 0, is_uncontended: true}, 23]
+        - [{id: *41, position: 0, pauses_before: 0, is_uncontended: true}, 24]
+        - [{id: *42, position: 0, pauses_before: 0, is_uncontended: true}, 25]
+        - [{id: *43, position: 0, pauses_before: 0, is_uncontended: true}, 26]
+        - [{id: *44, position: 0, pauses_before: 0, is_uncontended: true}, 27]
+        - [{id: *45, position: 0, pauses_before: 0, is_uncontended: true}, 28]
+        - [{id: *46, position: 0, pauses_before: 0, is_uncontended: true}, 29]
+        - [{id: *47, position: 0, pauses_before: 0, is_uncontended: true}, 30]
+        - [{id: *48, position: 0, pauses_before: 0, is_uncontended: true}, 31]
+        - [{id: *49, position: 0, pauses_before: 0, is_uncontended: true}, 32]
+        - [{id: *50, position: 0, pauses_before: 0, is_uncontended: true}, 33]
+        - [{id: *51, position: 0, pauses_before: 0, is_uncontended: true}, 34]
+        - [{id: *52, position: 0, pauses_before: 0, is_uncontended: true}, 35]
+        - [{id: *53, position: 0, pauses_before: 0, is_uncontended: true}, 36]
+        - [{id: *54, position: 0, pauses_before: 0, is_uncontended: true}, 37]
+        - [{id: *55, position: 0, pauses_before: 0, is_uncontended: true}, 38]
+        - [{id: *56, position: 0, pauses_before: 0, is_uncontended: true}, 39]
+        - [{id: *57, position: 0, pauses_before: 0, is_uncontended: true}, 40]
+        - [{id: *58, position: 0, pauses_before: 0, is_uncontended: true}, 41]
+        - [{id: *59, position: 0, pauses_before: 0, is_uncontended: true}, 42]
+        - [{id: *60, position: 0, pauses_before: 0, is_uncontended: true}, 43]
+        - [{id: *61, position: 0, pauses_before: 0, is_uncontended: true}, 44]
+        - [{id: *62, position: 0, pauses_before: 0, is_uncontended: true}, 45]
+        - [{id: *63, position: 0, pauses_before: 0, is_uncontended: true}, 46]
+        - [{id: *64, position: 0, pauses_before: 0, is_uncontended: true}, 47]
+        - [{id: *65, position: 0, pauses_before: 0, is_uncontended: true}, 48]
+        - [{id: *66, position: 0, pauses_before: 0, is_uncontended: true}, 49]
+        - [{id: *67, position: 0, pauses_before: 0, is_uncontended: true}, 50]
+        - [{id: *68, position: 0, pauses_before: 0, is_uncontended: true}, 51]
+        - [{id: *69, position: 0, pauses_before: 0, is_uncontended: true}, 52]
+        - [{id: *70, position: 0, pauses_before: 0, is_uncontended: true}, 53]
+        - [{id: *71, position: 0, pauses_before: 0, is_uncontended: true}, 54]
+        - [{id: *72, position: 0, pauses_before: 0, is_uncontended: true}, 55]
+        - [{id: *73, position: 0, pauses_before: 0, is_uncontended: true}, 56]
+        - [{id: *74, position: 0, pauses_before: 0, is_uncontended: true}, 57]
+        - [{id: *75, position: 0, pauses_before: 0, is_uncontended: true}, 58]
+        - [{id: *76, position: 0, pauses_before: 0, is_uncontended: true}, 59]
+        - [{id: *77, position: 0, pauses_before: 0, is_uncontended: true}, 60]
+        - [{id: *78, position: 0, pauses_before: 0, is_uncontended: true}, 61]
+        - [{id: *79, position: 0, pauses_before: 0, is_uncontended: true}, 62]
+        - [{id: *80, position: 0, pauses_before: 0, is_uncontended: true}, 63]
+        - [{id: *81, position: 0, pauses_before: 0, is_uncontended: true}, 64]
+        - [{id: *82, position: 0, pauses_before: 0, is_uncontended: true}, 65]
+        - [{id: *83, position: 0, pauses_before: 0, is_uncontended: true}, 66]
+        - [{id: *84, position: 0, pauses_before: 0, is_uncontended: true}, 67]
+        - [{id: *85, position: 0, pauses_before: 0, is_uncontended: true}, 68]
+        - [{id: *86, position: 0, pauses_before: 0, is_uncontended: true}, 69]
+        - [{id: *87, position: 0, pauses_before: 0, is_uncontended: true}, 70]
+        - [{id: *88, position: 0, pauses_before: 0, is_uncontended: true}, 71]
+        - [{id: *89, position: 0, pauses_before: 0, is_uncontended: true}, 72]
+        - [{id: *90, position: 0, pauses_before: 0, is_uncontended: true}, 73]
+        - [{id: *91, position: 0, pauses_before: 0, is_uncontended: true}, 74]
+        - [{id: *92, position: 0, pauses_before: 0, is_uncontended: true}, 75]
+        - [{id: *93, position: 0, pauses_before: 0, is_uncontended: true}, 76]
+        - [{id: *94, position: 0, pauses_before: 0, is_uncontended: true}, 77]
+        - [{id: *95, position: 0, pauses_before: 0, is_uncontended: true}, 78]
+        - [{id: *96, position: 0, pauses_before: 0, is_uncontended: true}, 79]
+        - [{id: *97, position: 0, pauses_before: 0, is_uncontended: true}, 80]
+        - [{id: *98, position: 0, pauses_before: 0, is_uncontended: true}, 81]
+        - [{id: *99, position: 0, pauses_before: 0, is_uncontended: true}, 82]
+        - [{id: *100, position: 0, pauses_before: 0, is_uncontended: true}, 83]
+        - [{id: *101, position: 0, pauses_before: 0, is_uncontended: true}, 84]
+        - [{id: *102, position: 0, pauses_before: 0, is_uncontended: true}, 85]
+        - [{id: *103, position: 0, pauses_before: 0, is_uncontended: true}, 86]
+        - [{id: *104, position: 0, pauses_before: 0, is_uncontended: true}, 87]
+        - [{id: *105, position: 0, pauses_before: 0, is_uncontended: true}, 88]
+        - [{id: *106, position: 0, pauses_before: 0, is_uncontended: true}, 89]
+        - [{id: *107, position: 0, pauses_before: 0, is_uncontended: true}, 90]
+        - [{id: *108, position: 0, pauses_before: 0, is_uncontended: true}, 91]
+        - [{id: *109, position: 0, pauses_before: 0, is_uncontended: true}, 92]
+        - [{id: *110, position: 0, pauses_before: 0, is_uncontended: true}, 93]
+        - [{id: *111, position: 0, pauses_before: 0, is_uncontended: true}, 94]
+        - [{id: *112, position: 0, pauses_before: 0, is_uncontended: true}, 95]
+        - [{id: *113, position: 0, pauses_before: 0, is_uncontended: true}, 96]
+        - [{id: *114, position: 0, pauses_before: 0, is_uncontended: true}, 97]
+        - [{id: *115, position: 0, pauses_before: 0, is_uncontended: true}, 98]
+        - [{id: *116, position: 0, pauses_before: 0, is_uncontended: true}, 99]
+        - [{id: *117, position: 0, pauses_before: 0, is_uncontended: true}, 100]
+        - [{id: *118, position: 0, pauses_before: 0, is_uncontended: true}, 101]
+        - [{id: *119, position: 0, pauses_before: 0, is_uncontended: true}, 102]
+        - [{id: *120, position: 0, pauses_before: 0, is_uncontended: true}, 103]
+        - [{id: *121, position: 0, pauses_before: 0, is_uncontended: true}, 104]
+        - [{id: *122, position: 0, pauses_before: 0, is_uncontended: true}, 105]
+        - [{id: *123, position: 0, pauses_before: 0, is_uncontended: true}, 106]
+        - [{id: *124, position: 0, pauses_before: 0, is_uncontended: true}, 107]
+        - [{id: *125, position: 0, pauses_before: 0, is_uncontended: true}, 108]
+        - [{id: *126, position: 0, pauses_before: 0, is_uncontended: true}, 109]
+        - [{id: *127, position: 0, pauses_before: 0, is_uncontended: true}, 110]
+        - [{id: *128, position: 0, pauses_before: 0, is_uncontended: true}, 111]
+        - [{id: *129, position: 0, pauses_before: 0, is_uncontended: true}, 112]
+        - [{id: *130, position: 0, pauses_before: 0, is_uncontended: true}, 113]
+        - [{id: *131, position: 0, pauses_before: 0, is_uncontended: true}, 114]
+        - [{id: *132, position: 0, pauses_before: 0, is_uncontended: true}, 115]
+        - [{id: *133, position: 0, pauses_before: 0, is_uncontended: true}, 116]
+        - [{id: *134, position: 0, pauses_before: 0, is_uncontended: true}, 117]
+        - [{id: *135, position: 0, pauses_before: 0, is_uncontended: true}, 118]
+        - [{id: *136, position: 0, pauses_before: 0, is_uncontended: true}, 119]
+        - [{id: *137, position: 0, pauses_before: 0, is_uncontended: true}, 120]
+        - [{id: *138, position: 0, pauses_before: 0, is_uncontended: true}, 121]
+        - [{id: *139, position: 0, pauses_before: 0, is_uncontended: true}, 122]
+        - [{id: *140, position: 0, pauses_before: 0, is_uncontended: true}, 123]
+        - [{id: *141, position: 0, pauses_before: 0, is_uncontended: true}, 124]
+        - [{id: *142, position: 0, pauses_before: 0, is_uncontended: true}, 125]
+        - [{id: *143, position: 0, pauses_before: 0, is_uncontended: true}, 126]
+        - [{id: *144, position: 0, pauses_before: 0, is_uncontended: true}, 127]
+        - [{id: *145, position: 0, pauses_before: 0, is_uncontended: true}, 128]
+        - [{id: *146, position: 0, pauses_before: 0, is_uncontended: true}, 129]
+        - [{id: *147, position: 0, pauses_before: 0, is_uncontended: true}, 130]
+        - [{id: *148, position: 0, pauses_before: 0, is_uncontended: true}, 131]
+        - [{id: *149, position: 0, pauses_before: 0, is_uncontended: true}, 132]
+        - [{id: *150, position: 0, pauses_before: 0, is_uncontended: true}, 133]
+        - [{id: *151, position: 0, pauses_before: 0, is_uncontended: true}, 134]
+        - [{id: *152, position: 0, pauses_before: 0, is_uncontended: true}, 135]
+        - [{id: *153, position: 0, pauses_before: 0, is_uncontended: true}, 136]
+        - [{id: *154, position: 0, pauses_before: 0, is_uncontended: true}, 137]
+        - [{id: *155, position: 0, pauses_before: 0, is_uncontended: true}, 138]
+        - [{id: *156, position: 0, pauses_before: 0, is_uncontended: true}, 139]
+        - [{id: *157, position: 0, pauses_before: 0, is_uncontended: true}, 140]
+        - [{id: *158, position: 0, pauses_before: 0, is_uncontended: true}, 141]
+        - [{id: *159, position: 0, pauses_before: 0, is_uncontended: true}, 142]
+        - [{id: *160, position: 0, pauses_before: 0, is_uncontended: true}, 143]
+        - [{id: *161, position: 0, pauses_before: 0, is_uncontended: true}, 144]
+        - [{id: *162, position: 0, pauses_before: 0, is_uncontended: true}, 145]
+        - [{id: *163, position: 0, pauses_before: 0, is_uncontended: true}, 146]
+        - [{id: *164, position: 0, pauses_before: 0, is_uncontended: true}, 147]
+        - [{id: *165, position: 0, pauses_before: 0, is_uncontended: true}, 148]
+        - [{id: *166, position: 0, pauses_before: 0, is_uncontended: true}, 149]
+        - [{id: *167, position: 0, pauses_before: 0, is_uncontended: true}, 150]
+        - [{id: *168, position: 0, pauses_before: 0, is_uncontended: true}, 151]
+        - [{id: *169, position: 0, pauses_before: 0, is_uncontended: true}, 152]
+        - [{id: *170, position: 0, pauses_before: 0, is_uncontended: true}, 153]
+        - [{id: *171, position: 0, pauses_before: 0, is_uncontended: true}, 154]
+        - [{id: *172, position: 0, pauses_before: 0, is_uncontended: true}, 155]
+        - [{id: *173, position: 0, pauses_before: 0, is_uncontended: true}, 156]
+        - [{id: *174, position: 0, pauses_before: 0, is_uncontended: true}, 157]
+        - [{id: *175, position: 0, pauses_before: 0, is_uncontended: true}, 158]
+        - [{id: *176, position: 0, pauses_before: 0, is_uncontended: true}, 159]
+        - [{id: *177, position: 0, pauses_before: 0, is_uncontended: true}, 160]
+        - [{id: *178, position: 0, pauses_before: 0, is_uncontended: true}, 161]
+        - [{id: *179, position: 0, pauses_before: 0, is_uncontended: true}, 162]
+        reached: 0
+        exchanges: []
+        endings: {B: *8}
+        logs: {}
+        state:
+          clock: {start: 1798582660.5371845, length: 2.4982457160949707}
+          changes: *355
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *345
+          delay_queues: []
+          has_unread_keys: false
+      - plan: {order: [A, B], pauses: []}
+        fault: null
+        steps: *356
+        events: *357
+        trace: *358
+        reached: 0
+        exchanges: []
+        endings: *343
+        logs: {}
+        state:
+          clock: {start: 1798582663.0528588, length: 5.003170490264893}
+          changes: *344
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *345
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: {order: [B, A], pauses: []}
+          fault: null
+          steps: *359
+          events: *360
+          trace: *361
+          reached: 0
+          exchanges: []
+          endings: *343
+          logs: {}
+          state:
+            clock: {start: 1798582673.1938424, length: 3.079475164413452}
+            changes: *344
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *345
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: {order: [A, B], pauses: []}
+          fault: null
+          steps: *356
+          events: *357
+          trace: *358
+          reached: 0
+          exchanges: []
+          endings: *343
+          logs: {}
+          state:
+            clock: {start: 1798582676.3015187, length: 4.531594753265381}
+            changes: *344
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *345
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: {order: [B, A], pauses: []}
+          fault: null
+          steps: *359
+          events: *360
+          trace: *361
+          reached: 0
+          exchanges: []
+          endings: *343
+          logs: {}
+          state:
+            clock: {start: 1798582680.8640108, length: 4.040058612823486}
+            changes: *344
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *345
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: &524 {order: [A, B], pauses: [*341]}
+            fault: null
+            steps:
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *5
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *346
+            - *347
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - &852 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *12, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &853 {slot: B, statement: *13, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *362
+            - *348
+            events:
+            - {Answered: 0}
+            - {Answered: 1}
+            - {Answered: 2}
+            - {Answered: 3}
+            - {Answered: 4}
+            - {Answered: 5}
+            - {Answered: 6}
+            - {Answered: 7}
+            - {Answered: 8}
+            - {Answered: 9}
+            - {Answered: 10}
+            - {Answered: 11}
+            - {Answered: 12}
+            - {Answered: 13}
+            - {Answered: 14}
+            - {Answered: 15}
+            - {Answered: 16}
+            - {Answered: 17}
+            - {Answered: 18}
+            - {Answered: 20}
+            - {Answered: 21}
+            - {Answered: 22}
+            - {Answered: 23}
+            - {Answered: 24}
+            - {Answered: 25}
+            - {Answered: 26}
+            - {Answered: 27}
+            - {Answered: 28}
+            - {Answered: 29}
+            - {Answered: 30}
+            - {Answered: 31}
+            - {Answered: 32}
+            - {Answered: 33}
+            - {Answered: 34}
+            - {Answered: 35}
+            - {Answered: 36}
+            - {Answered: 37}
+            - {Answered: 38}
+            - {Answered: 39}
+            - {Answered: 40}
+            - {Answered: 41}
+            - {Answered: 42}
+            - {Answered: 43}
+            - {Answered: 44}
+            - {Answered: 45}
+            - {Answered: 46}
+            - {Answered: 47}
+            - {Answered: 48}
+            - {Answered: 49}
+            - {Answered: 50}
+            - {Answered: 51}
+            - {Answered: 52}
+            - {Answered: 53}
+            - {Answered: 54}
+            - {Answered: 55}
+            - {Answered: 56}
+            - {Answered: 57}
+            - {Answered: 58}
+            - {Answered: 59}
+            - {Answered: 60}
+            - {Answered: 61}
+            - {Answered: 62}
+            - {Answered: 63}
+            - {Answered: 64}
+            - {Answered: 65}
+            - {Answered: 66}
+            - {Answered: 67}
+            - {Answered: 68}
+            - {Answered: 69}
+            - {Answered: 70}
+            - {Answered: 71}
+            - {Answered: 72}
+            - {Answered: 73}
+            - {Answered: 74}
+            - {Answered: 75}
+            - {Answered: 76}
+            - {Answered: 77}
+            - {Answered: 78}
+            - {Answered: 79}
+            - {Answered: 80}
+            - {Answered: 81}
+            - {Answered: 82}
+            - {Answered: 83}
+            - {Answered: 84}
+            - {Answered: 85}
+            - {Answered: 86}
+            - {Answered: 87}
+            - {Answered: 88}
+            - {Answered: 89}
+            - {Answered: 90}
+            - {Answered: 91}
+            - {Answered: 92}
+            - {Answered: 93}
+            - {Answered: 94}
+            - {Answered: 95}
+            - {Answered: 96}
+            - {Answered: 97}
+            - {Answered: 98}
+            - {Answered: 99}
+            - {Answered: 100}
+            - {Answered: 101}
+            - {Answered: 102}
+            - {Answered: 103}
+            - {Answered: 104}
+            - {Answered: 105}
+            - {Answered: 106}
+            - {Answered: 107}
+            - {Answered: 108}
+            - {Answered: 109}
+            - {Answered: 110}
+            - {Answered: 111}
+            - {Answered: 112}
+            - {Answered: 113}
+            - {Answered: 114}
+            - {Answered: 115}
+            - {Answered: 116}
+            - {Answered: 117}
+            - {Answered: 118}
+            - {Answered: 119}
+            - {Answered: 120}
+            - {Answered: 121}
+            - {Answered: 122}
+            - {Answered: 123}
+            - {Answered: 124}
+            - {Answered: 125}
+            - {Answered: 126}
+            - {Answered: 127}
+            - {Answered: 128}
+            - {Answered: 129}
+            - {Answered: 130}
+            - {Answered: 131}
+            - {Answered: 132}
+            - {Answered: 133}
+            - {Answered: 134}
+            - {Answered: 135}
+            - {Answered: 136}
+            - {Answered: 137}
+            - {Answered: 138}
+            - {Answered: 139}
+            - {Answered: 140}
+            - {Answered: 141}
+            - {Answered: 142}
+            - {Answered: 143}
+            - {Answered: 144}
+            - {Answered: 145}
+            - {Answered: 146}
+            - {Answered: 147}
+            - {Answered: 148}
+            - {Answered: 149}
+            - {Answered: 150}
+            - {Answered: 151}
+            - {Answered: 152}
+            - {Answered: 153}
+            - {Answered: 154}
+            - {Answered: 155}
+            - {Answered: 156}
+            - {Answered: 157}
+            - {Answered: 158}
+            - {Answered: 159}
+            - {Answered: 160}
+            - {Answered: 161}
+            - {Paused: 162}
+            - {Answered: 19}
+            - {Answered: 163}
+            - {Answered: 164}
+            - {Answered: 165}
+            - {Answered: 166}
+            - {Answered: 167}
+            - {Answered: 168}
+            - {Answered: 169}
+            - {Answered: 170}
+            - {Answered: 171}
+            - {Answered: 172}
+            - {Answered: 173}
+            - {Answered: 174}
+            - {Answered: 175}
+            - {Answered: 176}
+            - {Answered: 177}
+            - {Answered: 178}
+            - {Answered: 179}
+            - {Answered: 180}
+            - {Answered: 181}
+            - {Answered: 182}
+            - {Answered: 183}
+            - {Answered: 184}
+            - {Answered: 185}
+            - {Answered: 186}
+            - {Answered: 187}
+            - {Answered: 188}
+            - {Answered: 189}
+            - {Answered: 190}
+            - {Answered: 191}
+            - {Answered: 192}
+            - {Answered: 193}
+            - {Answered: 194}
+            - {Answered: 195}
+            - {Answered: 196}
+            - {Answered: 197}
+            - {Answered: 198}
+            - {Answered: 199}
+            - {Answered: 200}
+            - {Answered: 201}
+            - {Answered: 202}
+            - {Answered: 203}
+            - {Answered: 204}
+            - {Answered: 205}
+            - {Answered: 206}
+            - {Answered: 207}
+            - {Answered: 208}
+            - {Answered: 209}
+            - {Answered: 210}
+            - {Answered: 211}
+            - {Answered: 212}
+            - {Answered: 213}
+            - {Answered: 214}
+            - {Answered: 215}
+            - {Answered: 216}
+            - {Answered: 217}
+            - {Answered: 218}
+            - {Answered: 219}
+            - {Answered: 220}
+            - {Answered: 221}
+            - {Answered: 222}
+            - {Answered: 223}
+            - {Answered: 224}
+            - {Answered: 225}
+            - {Answered: 226}
+            - {Answered: 227}
+            - {Answered: 228}
+            - {Answered: 229}
+            - {Answered: 230}
+            - {Answered: 231}
+            - {Answered: 232}
+            - {Answered: 233}
+            - {Answered: 234}
+            - {Answered: 235}
+            - {Answered: 236}
+            - {Answered: 237}
+            - {Answered: 238}
+            - {Answered: 239}
+            - {Answered: 240}
+            - {Answered: 241}
+            - {Answered: 242}
+            - {Answered: 243}
+            - {Answered: 244}
+            - {Answered: 245}
+            - {Answered: 246}
+            - {Answered: 247}
+            - {Answered: 248}
+            - {Answered: 249}
+            - {Answered: 250}
+            - {Answered: 251}
+            - {Answered: 252}
+            - {Answered: 253}
+            - {Answered: 254}
+            - {Answered: 255}
+            - {Answered: 256}
+            - {Answered: 257}
+            - {Answered: 258}
+            - {Answered: 259}
+            - {Answered: 260}
+            - {Answered: 261}
+            - {Answered: 262}
+            - {Answered: 263}
+            - {Answered: 264}
+            - {Answered: 265}
+            - {Answered: 266}
+            - {Answered: 267}
+            - {Answered: 268}
+            - {Answered: 269}
+            - {Answered: 270}
+            - {Answered: 271}
+            - {Answered: 272}
+            - {Answered: 273}
+            - {Answered: 274}
+            - {Answered: 275}
+            - {Answered: 276}
+            - {Answered: 277}
+            - {Answered: 278}
+            - {Answered: 279}
+            - {Answered: 280}
+            - {Answered: 281}
+            - {Answered: 282}
+            - {Answered: 283}
+            - {Answered: 284}
+            - {Answered: 285}
+            - {Answered: 286}
+            - {Answered: 287}
+            - {Answered: 288}
+            - {Answered: 289}
+            - {Answered: 290}
+            - {Answered: 291}
+            - {Answered: 292}
+            - {Answered: 293}
+            - {Answered: 294}
+            - {Answered: 295}
+            - {Answered: 296}
+            - {Answered: 297}
+            - {Answered: 298}
+            - {Answered: 299}
+            - {Answered: 300}
+            - {Answered: 301}
+            - {Answered: 302}
+            - {Answered: 303}
+            - {Answered: 304}
+            - {Answered: 305}
+            - {Answered: 306}
+            - {Answered: 307}
+            - {Answered: 308}
+            - {Answered: 309}
+            - {Answered: 310}
+            - {Answered: 311}
+            - {Answered: 312}
+            - {Answered: 313}
+            - {Answered: 314}
+            - {Answered: 315}
+            - {Answered: 316}
+            - {Answered: 317}
+            - {Answered: 318}
+            - {Answered: 319}
+            - {Answered: 320}
+            - {Answered: 321}
+            - {Answered: 322}
+            - {Answered: 323}
+            - {Answered: 324}
+            - {Ended: B}
+            - {Answered: 162}
+            - {Answered: 325}
+            - {Ended: A}
+            trace:
+            - *363
+            - *364
+            - *365
+            - *366
+            - *367
+            - *368
+            - *369
+            - *370
+            - *371
+            - *372
+            - *373
+            - *374
+            - *375
+            - *376
+            - *377
+            - *378
+            - *379
+            - *380
+            - *381
+            - &545 [*382, 20]
+            - &546 [*383, 21]
+            - &547 [*384, 22]
+            - &548 [*385, 23]
+            - &549 [*386, 24]
+            - &550 [*387, 25]
+            - &551 [*388, 26]
+            - &552 [*389, 27]
+            - &553 [*390, 28]
+            - &554 [*391, 29]
+            - &555 [*392, 30]
+            - &556 [*393, 31]
+            - &557 [*394, 32]
+            - &558 [*395, 33]
+            - &559 [*396, 34]
+            - &560 [*397, 35]
+            - &561 [*398, 36]
+            - &562 [*399, 37]
+            - &563 [*400, 38]
+            - &564 [*401, 39]
+            - &565 [*402, 40]
+            - &566 [*403, 41]
+            - &567 [*404, 42]
+            - &568 [*405, 43]
+            - &569 [*406, 44]
+            - &570 [*407, 45]
+            - &571 [*408, 46]
+            - &572 [*409, 47]
+            - &573 [*410, 48]
+            - &574 [*411, 49]
+            - &575 [*412, 50]
+            - &576 [*413, 51]
+            - &577 [*414, 52]
+            - &578 [*415, 53]
+            - &579 [*416, 54]
+            - &580 [*417, 55]
+            - &581 [*418, 56]
+            - &582 [*419, 57]
+            - &583 [*420, 58]
+            - &584 [*421, 59]
+            - &585 [*422, 60]
+            - &586 [*423, 61]
+            - &587 [*424, 62]
+            - &588 [*425, 63]
+            - &589 [*426, 64]
+            - &590 [*427, 65]
+            - &591 [*428, 66]
+            - &592 [*429, 67]
+            - &593 [*430, 68]
+            - &594 [*431, 69]
+            - &595 [*432, 70]
+            - &596 [*433, 71]
+            - &597 [*434, 72]
+            - &598 [*435, 73]
+            - &599 [*436, 74]
+            - &600 [*437, 75]
+            - &601 [*438, 76]
+            - &602 [*439, 77]
+            - &603 [*440, 78]
+            - &604 [*441, 79]
+            - &605 [*442, 80]
+            - &606 [*443, 81]
+            - &607 [*444, 82]
+            - &608 [*445, 83]
+            - &609 [*446, 84]
+            - &610 [*447, 85]
+            - &611 [*448, 86]
+            - &612 [*449, 87]
+            - &613 [*450, 88]
+            - &614 [*451, 89]
+            - &615 [*452, 90]
+            - &616 [*453, 91]
+            - &617 [*454, 92]
+            - &618 [*455, 93]
+            - &619 [*456, 94]
+            - &620 [*457, 95]
+            - &621 [*458, 96]
+            - &622 [*459, 97]
+            - &623 [*460, 98]
+            - &624 [*461, 99]
+            - &625 [*462, 100]
+            - &626 [*463, 101]
+            - &627 [*464, 102]
+            - &628 [*465, 103]
+            - &629 [*466, 104]
+            - &630 [*467, 105]
+            - &631 [*468, 106]
+            - &632 [*469, 107]
+            - &633 [*470, 108]
+            - &634 [*471, 109]
+            - &635 [*472, 110]
+            - &636 [*473, 111]
+            - &637 [*474, 112]
+            - &638 [*475, 113]
+            - &639 [*476, 114]
+            - &640 [*477, 115]
+            - &641 [*478, 116]
+            - &642 [*479, 117]
+            - &643 [*480, 118]
+            - &644 [*481, 119]
+            - &645 [*482, 120]
+            - &646 [*483, 121]
+            - &647 [*484, 122]
+            - &648 [*485, 123]
+            - &649 [*486, 124]
+            - &650 [*487, 125]
+            - &651 [*488, 126]
+            - &652 [*489, 127]
+            - &653 [*490, 128]
+            - &654 [*491, 129]
+            - &655 [*492, 130]
+            - &656 [*493, 131]
+            - &657 [*494, 132]
+            - &658 [*495, 133]
+            - &659 [*496, 134]
+            - &660 [*497, 135]
+            - &661 [*498, 136]
+            - &662 [*499, 137]
+            - &663 [*500, 138]
+            - &664 [*501, 139]
+            - &665 [*502, 140]
+            - &666 [*503, 141]
+            - &667 [*504, 142]
+            - &668 [*505, 143]
+            - &669 [*506, 144]
+            - &670 [*507, 145]
+            - &671 [*508, 146]
+            - &672 [*509, 147]
+            - &673 [*510, 148]
+            - &674 [*511, 149]
+            - &675 [*512, 150]
+            - &676 [*513, 151]
+            - &677 [*514, 152]
+            - &678 [*515, 153]
+            - &679 [*516, 154]
+            - &680 [*517, 155]
+            - &681 [*518, 156]
+            - &682 [*519, 157]
+            - &683 [*520, 158]
+            - &684 [*521, 159]
+            - &685 [*522, 160]
+            - &686 [*523, 161]
+            - [&687 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 19]
+            - &688 [&944 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 163]
+            - &689 [&945 {id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 164]
+            - &690 [&946 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 165]
+            - &691 [&947 {id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 166]
+            - &692 [&948 {id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 167]
+            - &693 [&949 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 168]
+            - &694 [&950 {id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 169]
+            - &695 [&951 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 170]
+            - &696 [&952 {id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 171]
+            - &697 [&953 {id: *27, position: 1, pauses_before: 1, is_uncontended: false}, 172]
+            - &698 [&954 {id: *28, position: 1, pauses_before: 1, is_uncontended: false}, 173]
+            - &699 [&955 {id: *29, position: 1, pauses_before: 1, is_uncontended: false}, 174]
+            - &700 [&956 {id: *30, position: 1, pauses_before: 1, is_uncontended: false}, 175]
+            - &701 [&957 {id: *31, position: 1, pauses_before: 1, is_uncontended: false}, 176]
+            - &702 [&958 {id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 177]
+            - &703 [&959 {id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 178]
+            - &704 [&960 {id: *34, position: 1, pauses_before: 1, is_uncontended: false}, 179]
+            - &705 [&961 {id: *35, position: 1, pauses_before: 1, is_uncontended: false}, 180]
+            - &706 [&962 {id: *36, position: 1, pauses_before: 1, is_uncontended: false}, 181]
+            - &707 [&963 {id: *37, position: 1, pauses_before: 1, is_uncontended: false}, 182]
+            - &708 [&964 {id: *38, position: 1, pauses_before: 1, is_uncontended: false}, 183]
+            - &709 [&965 {id: *39, position: 1, pauses_before: 1, is_uncontended: false}, 184]
+            - &710 [&966 {id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 185]
+            - &711 [&967 {id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 186]
+            - &712 [&968 {id: *42, position: 1, pauses_before: 1, is_uncontended: false}, 187]
+            - &713 [&969 {id: *43, position: 1, pauses_before: 1, is_uncontended: false}, 188]
+            - &714 [&970 {id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 189]
+            - &715 [&971 {id: *45, position: 1, pauses_before: 1, is_uncontended: false}, 190]
+            - &716 [&972 {id: *46, position: 1, pauses_before: 1, is_uncontended: false}, 191]
+            - &717 [&973 {id: *47, position: 1, pauses_before: 1, is_uncontended: false}, 192]
+            - &718 [&974 {id: *48, position: 1, pauses_before: 1, is_uncontended: false}, 193]
+            - &719 [&975 {id: *49, position: 1, pauses_before: 1, is_uncontended: false}, 194]
+            - &720 [&976 {id: *50, position: 1, pauses_before: 1, is_uncontended: false}, 195]
+            - &721 [&977 {id: *51, position: 1, pauses_before: 1, is_uncontended: false}, 196]
+            - &722 [&978 {id: *52, position: 1, pauses_before: 1, is_uncontended: false}, 197]
+            - &723 [&979 {id: *53, position: 1, pauses_before: 1, is_uncontended: false}, 198]
+            - &724 [&980 {id: *54, position: 1, pauses_before: 1, is_uncontended: false}, 199]
+            - &725 [&981 {id: *55, position: 1, pauses_before: 1, is_uncontended: false}, 200]
+            - &726 [&982 {id: *56, position: 1, pauses_before: 1, is_uncontended: false}, 201]
+            - &727 [&983 {id: *57, position: 1, pauses_before: 1, is_uncontended: false}, 202]
+            - &728 [&984 {id: *58, position: 1, pauses_before: 1, is_uncontended: false}, 203]
+            - &729 [&985 {id: *59, position: 1, pauses_before: 1, is_uncontended: false}, 204]
+            - &730 [&986 {id: *60, position: 1, pauses_before: 1, is_uncontended: false}, 205]
+            - &731 [&987 {id: *61, position: 1, pauses_before: 1, is_uncontended: false}, 206]
+            - &732 [&988 {id: *62, position: 1, pauses_before: 1, is_uncontended: false}, 207]
+            - &733 [&989 {id: *63, position: 1, pauses_before: 1, is_uncontended: false}, 208]
+            - &734 [&990 {id: *64, position: 1, pauses_before: 1, is_uncontended: false}, 209]
+            - &735 [&991 {id: *65, position: 1, pauses_before: 1, is_uncontended: false}, 210]
+            - &736 [&992 {id: *66, position: 1, pauses_before: 1, is_uncontended: false}, 211]
+            - &737 [&993 {id: *67, position: 1, pauses_before: 1, is_uncontended: false}, 212]
+            - &738 [&994 {id: *68, position: 1, pauses_before: 1, is_uncontended: false}, 213]
+            - &739 [&995 {id: *69, position: 1, pauses_before: 1, is_uncontended: false}, 214]
+            - &740 [&996 {id: *70, position: 1, pauses_before: 1, is_uncontended: false}, 215]
+            - &741 [&997 {id: *71, position: 1, pauses_before: 1, is_uncontended: false}, 216]
+            - &742 [&998 {id: *72, position: 1, pauses_before: 1, is_uncontended: false}, 217]
+            - &743 [&999 {id: *73, position: 1, pauses_before: 1, is_uncontended: false}, 218]
+            - &744 [&1000 {id: *74, position: 1, pauses_before: 1, is_uncontended: false}, 219]
+            - &745 [&1001 {id: *75, position: 1, pauses_before: 1, is_uncontended: false}, 220]
+            - &746 [&1002 {id: *76, position: 1, pauses_before: 1, is_uncontended: false}, 221]
+            - &747 [&1003 {id: *77, position: 1, pauses_before: 1, is_uncontended: false}, 222]
+            - &748 [&1004 {id: *78, position: 1, pauses_before: 1, is_uncontended: false}, 223]
+            - &749 [&1005 {id: *79, position: 1, pauses_before: 1, is_uncontended: false}, 224]
+            - &750 [&1006 {id: *80, position: 1, pauses_before: 1, is_uncontended: false}, 225]
+            - &751 [&1007 {id: *81, position: 1, pauses_before: 1, is_uncontended: false}, 226]
+            - &752 [&1008 {id: *82, position: 1, pauses_before: 1, is_uncontended: false}, 227]
+            - &753 [&1009 {id: *83, position: 1, pauses_before: 1, is_uncontended: false}, 228]
+            - &754 [&1010 {id: *84, position: 1, pauses_before: 1, is_uncontended: false}, 229]
+            - &755 [&1011 {id: *85, position: 1, pauses_before: 1, is_uncontended: false}, 230]
+            - &756 [&1012 {id: *86, position: 1, pauses_before: 1, is_uncontended: false}, 231]
+            - &757 [&1013 {id: *87, position: 1, pauses_before: 1, is_uncontended: false}, 232]
+            - &758 [&1014 {id: *88, position: 1, pauses_before: 1, is_uncontended: false}, 233]
+            - &759 [&1015 {id: *89, position: 1, pauses_before: 1, is_uncontended: false}, 234]
+            - &760 [&1016 {id: *90, position: 1, pauses_before: 1, is_uncontended: false}, 235]
+            - &761 [&1017 {id: *91, position: 1, pauses_before: 1, is_uncontended: false}, 236]
+            - &762 [&1018 {id: *92, position: 1, pauses_before: 1, is_uncontended: false}, 237]
+            - &763 [&1019 {id: *93, position: 1, pauses_before: 1, is_uncontended: false}, 238]
+            - &764 [&1020 {id: *94, position: 1, pauses_before: 1, is_uncontended: false}, 239]
+            - &765 [&1021 {id: *95, position: 1, pauses_before: 1, is_uncontended: false}, 240]
+            - &766 [&1022 {id: *96, position: 1, pauses_before: 1, is_uncontended: false}, 241]
+            - &767 [&1023 {id: *97, position: 1, pauses_before: 1, is_uncontended: false}, 242]
+            - &768 [&1024 {id: *98, position: 1, pauses_before: 1, is_uncontended: false}, 243]
+            - &769 [&1025 {id: *99, position: 1, pauses_before: 1, is_uncontended: false}, 244]
+            - &770 [&1026 {id: *100, position: 1, pauses_before: 1, is_uncontended: false}, 245]
+            - &771 [&1027 {id: *101, position: 1, pauses_before: 1, is_uncontended: false}, 246]
+            - &772 [&1028 {id: *102, position: 1, pauses_before: 1, is_uncontended: false}, 247]
+            - &773 [&1029 {id: *103, position: 1, pauses_before: 1, is_uncontended: false}, 248]
+            - &774 [&1030 {id: *104, position: 1, pauses_before: 1, is_uncontended: false}, 249]
+            - &775 [&1031 {id: *105, position: 1, pauses_before: 1, is_uncontended: false}, 250]
+            - &776 [&1032 {id: *106, position: 1, pauses_before: 1, is_uncontended: false}, 251]
+            - &777 [&1033 {id: *107, position: 1, pauses_before: 1, is_uncontended: false}, 252]
+            - &778 [&1034 {id: *108, position: 1, pauses_before: 1, is_uncontended: false}, 253]
+            - &779 [&1035 {id: *109, position: 1, pauses_before: 1, is_uncontended: false}, 254]
+            - &780 [&1036 {id: *110, position: 1, pauses_before: 1, is_uncontended: false}, 255]
+            - &781 [&1037 {id: *111, position: 1, pauses_before: 1, is_uncontended: false}, 256]
+            - &782 [&1038 {id: *112, position: 1, pauses_before: 1, is_uncontended: false}, 257]
+            - &783 [&1039 {id: *113, position: 1, pauses_before: 1, is_uncontended: false}, 258]
+            - &784 [&1040 {id: *114, position: 1, pauses_before: 1, is_uncontended: false}, 259]
+            - &785 [&1041 {id: *115, position: 1, pauses_before: 1, is_uncontended: false}, 260]
+            - &786 [&1042 {id: *116, position: 1, pauses_before: 1, is_uncontended: false}, 261]
+            - &787 [&1043 {id: *117, position: 1, pauses_before: 1, is_uncontended: false}, 262]
+            - &788 [&1044 {id: *118, position: 1, pauses_before: 1, is_uncontended: false}, 263]
+            - &789 [&1045 {id: *119, position: 1, pauses_before: 1, is_uncontended: false}, 264]
+            - &790 [&1046 {id: *120, position: 1, pauses_before: 1, is_uncontended: false}, 265]
+            - &791 [&1047 {id: *121, position: 1, pauses_before: 1, is_uncontended: false}, 266]
+            - &792 [&1048 {id: *122, position: 1, pauses_before: 1, is_uncontended: false}, 267]
+            - &793 [&1049 {id: *123, position: 1, pauses_before: 1, is_uncontended: false}, 268]
+            - &794 [&1050 {id: *124, position: 1, pauses_before: 1, is_uncontended: false}, 269]
+            - &795 [&1051 {id: *125, position: 1, pauses_before: 1, is_uncontended: false}, 270]
+            - &796 [&1052 {id: *126, position: 1, pauses_before: 1, is_uncontended: false}, 271]
+            - &797 [&1053 {id: *127, position: 1, pauses_before: 1, is_uncontended: false}, 272]
+            - &798 [&1054 {id: *128, position: 1, pauses_before: 1, is_uncontended: false}, 273]
+            - &799 [&1055 {id: *129, position: 1, pauses_before: 1, is_uncontended: false}, 274]
+            - &800 [&1056 {id: *130, position: 1, pauses_before: 1, is_uncontended: false}, 275]
+            - &801 [&1057 {id: *131, position: 1, pauses_before: 1, is_uncontended: false}, 276]
+            - &802 [&1058 {id: *132, position: 1, pauses_before: 1, is_uncontended: false}, 277]
+            - &803 [&1059 {id: *133, position: 1, pauses_before: 1, is_uncontended: false}, 278]
+            - &804 [&1060 {id: *134, position: 1, pauses_before: 1, is_uncontended: false}, 279]
+            - &805 [&1061 {id: *135, position: 1, pauses_before: 1, is_uncontended: false}, 280]
+            - &806 [&1062 {id: *136, position: 1, pauses_before: 1, is_uncontended: false}, 281]
+            - &807 [&1063 {id: *137, position: 1, pauses_before: 1, is_uncontended: false}, 282]
+            - &808 [&1064 {id: *138, position: 1, pauses_before: 1, is_uncontended: false}, 283]
+            - &809 [&1065 {id: *139, position: 1, pauses_before: 1, is_uncontended: false}, 284]
+            - &810 [&1066 {id: *140, position: 1, pauses_before: 1, is_uncontended: false}, 285]
+            - &811 [&1067 {id: *141, position: 1, pauses_before: 1, is_uncontended: false}, 286]
+            - &812 [&1068 {id: *142, position: 1, pauses_before: 1, is_uncontended: false}, 287]
+            - &813 [&1069 {id: *143, position: 1, pauses_before: 1, is_uncontended: false}, 288]
+            - &814 [&1070 {id: *144, position: 1, pauses_before: 1, is_uncontended: false}, 289]
+            - &815 [&1071 {id: *145, position: 1, pauses_before: 1, is_uncontended: false}, 290]
+            - &816 [&1072 {id: *146, position: 1, pauses_before: 1, is_uncontended: false}, 291]
+            - &817 [&1073 {id: *147, position: 1, pauses_before: 1, is_uncontended: false}, 292]
+            - &818 [&1074 {id: *148, position: 1, pauses_before: 1, is_uncontended: false}, 293]
+            - &819 [&1075 {id: *149, position: 1, pauses_before: 1, is_uncontended: false}, 294]
+            - &820 [&1076 {id: *150, position: 1, pauses_before: 1, is_uncontended: false}, 295]
+            - &821 [&1077 {id: *151, position: 1, pauses_before: 1, is_uncontended: false}, 296]
+            - &822 [&1078 {id: *152, position: 1, pauses_before: 1, is_uncontended: false}, 297]
+            - &823 [&1079 {id: *153, position: 1, pauses_before: 1, is_uncontended: false}, 298]
+            - &824 [&1080 {id: *154, position: 1, pauses_before: 1, is_uncontended: false}, 299]
+            - &825 [&1081 {id: *155, position: 1, pauses_before: 1, is_uncontended: false}, 300]
+            - &826 [&1082 {id: *156, position: 1, pauses_before: 1, is_uncontended: false}, 301]
+            - &827 [&1083 {id: *157, position: 1, pauses_before: 1, is_uncontended: false}, 302]
+            - &828 [&1084 {id: *158, position: 1, pauses_before: 1, is_uncontended: false}, 303]
+            - &829 [&1085 {id: *159, position: 1, pauses_before: 1, is_uncontended: false}, 304]
+            - &830 [&1086 {id: *160, position: 1, pauses_before: 1, is_uncontended: false}, 305]
+            - &831 [&1087 {id: *161, position: 1, pauses_before: 1, is_uncontended: false}, 306]
+            - &832 [&1088 {id: *162, position: 1, pauses_before: 1, is_uncontended: false}, 307]
+            - &833 [&1089 {id: *163, position: 1, pauses_before: 1, is_uncontended: false}, 308]
+            - &834 [&1090 {id: *164, position: 1, pauses_before: 1, is_uncontended: false}, 309]
+            - &835 [&1091 {id: *165, position: 1, pauses_before: 1, is_uncontended: false}, 310]
+            - &836 [&1092 {id: *166, position: 1, pauses_before: 1, is_uncontended: false}, 311]
+            - &837 [&1093 {id: *167, position: 1, pauses_before: 1, is_uncontended: false}, 312]
+            - &838 [&1094 {id: *168, position: 1, pauses_before: 1, is_uncontended: false}, 313]
+            - &839 [&1095 {id: *169, position: 1, pauses_before: 1, is_uncontended: false}, 314]
+            - &840 [&1096 {id: *170, position: 1, pauses_before: 1, is_uncontended: false}, 315]
+            - &841 [&1097 {id: *171, position: 1, pauses_before: 1, is_uncontended: false}, 316]
+            - &842 [&1098 {id: *172, position: 1, pauses_before: 1, is_uncontended: false}, 317]
+            - &843 [&1099 {id: *173, position: 1, pauses_before: 1, is_uncontended: false}, 318]
+            - &844 [&1100 {id: *174, position: 1, pauses_before: 1, is_uncontended: false}, 319]
+            - &845 [&1101 {id: *175, position: 1, pauses_before: 1, is_uncontended: false}, 320]
+            - &846 [&1102 {id: *176, position: 1, pauses_before: 1, is_uncontended: false}, 321]
+            - &847 [&1103 {id: *177, position: 1, pauses_before: 1, is_uncontended: false}, 322]
+            - &848 [&1104 {id: *178, position: 1, pauses_before: 1, is_uncontended: false}, 323]
+            - &849 [&1105 {id: *179, position: 1, pauses_before: 1, is_uncontended: false}, 324]
+            - &850 [{id: *341, position: 0, pauses_before: 1, is_uncontended: true}, 162]
+            - &851 [&1106 {id: *342, position: 0, pauses_before: 1, is_uncontended: true}, 325]
+            reached: 1
+            exchanges: []
+            endings: *343
+            logs: {}
+            state:
+              clock: {start: 1798582669.4791806, length: 3.6627678871154785}
+              changes: *355
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *345
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays:
+          - plan: *524
+            fault: null
+            steps:
+            - *11
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - *14
+            - {slot: A, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *12, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *13, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *11
+            - *352
+            - *353
+            - *354
+            - *525
+            events:
+            - {Answered: 1}
+            - {Answered: 2}
+            - {Answered: 3}
+            - {Answered: 4}
+            - {Answered: 5}
+            - {Answered: 6}
+            - {Answered: 7}
+            - {Answered: 8}
+            - {Answered: 9}
+            - {Answered: 10}
+            - {Answered: 11}
+            - {Answered: 12}
+            - {Answered: 13}
+            - {Answered: 14}
+            - {Answered: 15}
+            - {Answered: 16}
+            - {Answered: 17}
+            - {Answered: 18}
+            - {Answered: 19}
+            - {Answered: 20}
+            - {Answered: 21}
+            - {Answered: 22}
+            - {Answered: 23}
+            - {Answered: 24}
+            - {Answered: 25}
+            - {Answered: 26}
+            - {Answered: 27}
+            - {Answered: 28}
+            - {Answered: 29}
+            - {Answered: 30}
+            - {Answered: 31}
+            - {Answered: 32}
+            - {Answered: 33}
+            - {Answered: 34}
+            - {Answered: 35}
+            - {Answered: 36}
+            - {Answered: 37}
+            - {Answered: 38}
+            - {Answered: 39}
+            - {Answered: 40}
+            - {Answered: 41}
+            - {Answered: 42}
+            - {Answered: 43}
+            - {Answered: 44}
+            - {Answered: 45}
+            - {Answered: 46}
+            - {Answered: 47}
+            - {Answered: 48}
+            - {Answered: 49}
+            - {Answered: 50}
+            - {Answered: 51}
+            - {Answered: 52}
+            - {Answered: 53}
+            - {Answered: 54}
+            - {Answered: 55}
+            - {Answered: 56}
+            - {Answered: 57}
+            - {Answered: 58}
+            - {Answered: 59}
+            - {Answered: 60}
+            - {Answered: 61}
+            - {Answered: 62}
+            - {Answered: 63}
+            - {Answered: 64}
+            - {Answered: 65}
+            - {Answered: 66}
+            - {Answered: 67}
+            - {Answered: 68}
+            - {Answered: 69}
+            - {Answered: 70}
+            - {Answered: 71}
+            - {Answered: 72}
+            - {Answered: 73}
+            - {Answered: 74}
+            - {Answered: 75}
+            - {Answered: 76}
+            - {Answered: 77}
+            - {Answered: 78}
+            - {Answered: 79}
+            - {Answered: 80}
+            - {Answered: 81}
+            - {Answered: 82}
+            - {Answered: 83}
+            - {Answered: 84}
+            - {Answered: 85}
+            - {Answered: 86}
+            - {Answered: 87}
+            - {Answered: 88}
+            - {Answered: 89}
+            - {Answered: 90}
+            - {Answered: 91}
+            - {Answered: 92}
+            - {Answered: 93}
+            - {Answered: 94}
+            - {Answered: 95}
+            - {Answered: 96}
+            - {Answered: 97}
+            - {Answered: 98}
+            - {Answered: 99}
+            - {Answered: 100}
+            - {Answered: 101}
+            - {Answered: 102}
+            - {Answered: 103}
+            - {Answered: 104}
+            - {Answered: 105}
+            - {Answered: 106}
+            - {Answered: 107}
+            - {Answered: 108}
+            - {Answered: 109}
+            - {Answered: 110}
+            - {Answered: 111}
+            - {Answered: 112}
+            - {Answered: 113}
+            - {Answered: 114}
+            - {Answered: 115}
+            - {Answered: 116}
+            - {Answered: 117}
+            - {Answered: 118}
+            - {Answered: 119}
+            - {Answered: 120}
+            - {Answered: 121}
+            - {Answered: 122}
+            - {Answered: 123}
+            - {Answered: 124}
+            - {Answered: 125}
+            - {Answered: 126}
+            - {Answered: 127}
+            - {Answered: 128}
+            - {Answered: 129}
+            - {Answered: 130}
+            - {Answered: 131}
+            - {Answered: 132}
+            - {Answered: 133}
+            - {Answered: 134}
+            - {Answered: 135}
+            - {Answered: 136}
+            - {Answered: 137}
+            - {Answered: 138}
+            - {Answered: 139}
+            - {Answered: 140}
+            - {Answered: 141}
+            - {Answered: 142}
+            - {Answered: 143}
+            - {Answered: 144}
+            - {Answered: 145}
+            - {Answered: 146}
+            - {Answered: 147}
+            - {Answered: 148}
+            - {Answered: 149}
+            - {Answered: 150}
+            - {Answered: 151}
+            - {Answered: 152}
+            - {Answered: 153}
+            - {Answered: 154}
+            - {Answered: 155}
+            - {Answered: 156}
+            - {Answered: 157}
+            - {Answered: 158}
+            - {Answered: 159}
+            - {Answered: 160}
+            - {Answered: 161}
+            - {Paused: 162}
+            - {Answered: 0}
+            - {Answered: 163}
+            - {Answered: 164}
+            - {Answered: 165}
+            - {Answered: 166}
+            - {Answered: 167}
+            - {Answered: 168}
+            - {Answered: 169}
+            - {Answered: 170}
+            - {Answered: 171}
+            - {Answered: 172}
+            - {Answered: 173}
+            - {Answered: 174}
+            - {Answered: 175}
+            - {Answered: 176}
+            - {Answered: 177}
+            - {Answered: 178}
+            - {Answered: 179}
+            - {Answered: 180}
+            - {Answered: 181}
+            - {Answered: 182}
+            - {Answered: 183}
+            - {Answered: 184}
+            - {Answered: 185}
+            - {Answered: 186}
+            - {Answered: 187}
+            - {Answered: 188}
+            - {Answered: 189}
+            - {Answered: 190}
+            - {Answered: 191}
+            - {Answered: 192}
+            - {Answered: 193}
+            - {Answered: 194}
+            - {Answered: 195}
+            - {Answered: 196}
+            - {Answered: 197}
+            - {Answered: 198}
+            - {Answered: 199}
+            - {Answered: 200}
+            - {Answered: 201}
+            - {Answered: 202}
+            - {Answered: 203}
+            - {Answered: 204}
+            - {Answered: 205}
+            - {Answered: 206}
+            - {Answered: 207}
+            - {Answered: 208}
+            - {Answered: 209}
+            - {Answered: 210}
+            - {Answered: 211}
+            - {Answered: 212}
+            - {Answered: 213}
+            - {Answered: 214}
+            - {Answered: 215}
+            - {Answered: 216}
+            - {Answered: 217}
+            - {Answered: 218}
+            - {Answered: 219}
+            - {Answered: 220}
+            - {Answered: 221}
+            - {Answered: 222}
+            - {Answered: 223}
+            - {Answered: 224}
+            - {Answered: 225}
+            - {Answered: 226}
+            - {Answered: 227}
+            - {Answered: 228}
+            - {Answered: 229}
+            - {Answered: 230}
+            - {Answered: 231}
+            - {Answered: 232}
+            - {Answered: 233}
+            - {Answered: 234}
+            - {Answered: 235}
+            - {Answered: 236}
+            - {Answered: 237}
+            - {Answered: 238}
+            - {Answered: 239}
+            - {Answered: 240}
+            - {Answered: 241}
+            - {Answered: 242}
+            - {Answered: 243}
+            - {Answered: 244}
+            - {Answered: 245}
+            - {Answered: 246}
+            - {Answered: 247}
+            - {Answered: 248}
+            - {Answered: 249}
+            - {Answered: 250}
+            - {Answered: 251}
+            - {Answered: 252}
+            - {Answered: 253}
+            - {Answered: 254}
+            - {Answered: 255}
+            - {Answered: 256}
+            - {Answered: 257}
+            - {Answered: 258}
+            - {Answered: 259}
+            - {Answered: 260}
+            - {Answered: 261}
+            - {Answered: 262}
+            - {Answered: 263}
+            - {Answered: 264}
+            - {Answered: 265}
+            - {Answered: 266}
+            - {Answered: 267}
+            - {Answered: 268}
+            - {Answered: 269}
+            - {Answered: 270}
+            - {Answered: 271}
+            - {Answered: 272}
+            - {Answered: 273}
+            - {Answered: 274}
+            - {Answered: 275}
+            - {Answered: 276}
+            - {Answered: 277}
+            - {Answered: 278}
+            - {Answered: 279}
+            - {Answered: 280}
+            - {Answered: 281}
+            - {Answered: 282}
+            - {Answered: 283}
+            - {Answered: 284}
+            - {Answered: 285}
+            - {Answered: 286}
+            - {Answered: 287}
+            - {Answered: 288}
+            - {Answered: 289}
+            - {Answered: 290}
+            - {Answered: 291}
+            - {Answered: 292}
+            - {Answered: 293}
+            - {Answered: 294}
+            - {Answered: 295}
+            - {Answered: 296}
+            - {Answered: 297}
+            - {Answered: 298}
+            - {Answered: 299}
+            - {Answered: 300}
+            - {Answered: 301}
+            - {Answered: 302}
+            - {Answered: 303}
+            - {Answered: 304}
+            - {Answered: 305}
+            - {Answered: 306}
+            - {Answered: 307}
+            - {Answered: 308}
+            - {Answered: 309}
+            - {Answered: 310}
+            - {Answered: 311}
+            - {Answered: 312}
+            - {Answered: 313}
+            - {Answered: 314}
+            - {Answered: 315}
+            - {Answered: 316}
+            - {Answered: 317}
+            - {Answered: 318}
+            - {Answered: 319}
+            - {Answered: 320}
+            - {Answered: 321}
+            - {Answered: 322}
+            - {Answered: 323}
+            - {Answered: 324}
+            - {Ended: B}
+            - {Answered: 162}
+            - {Answered: 325}
+            - {Ended: A}
+            trace:
+            - [*526, 1]
+            - [*527, 2]
+            - [*528, 3]
+            - [*529, 4]
+            - &928 [*530, 5]
+            - &929 [*531, 6]
+            - &930 [*532, 7]
+            - &931 [*533, 8]
+            - &932 [*534, 9]
+            - &933 [*535, 10]
+            - &934 [*536, 11]
+            - &935 [*537, 12]
+            - &936 [*538, 13]
+            - &937 [*539, 14]
+            - &938 [*540, 15]
+            - &939 [*541, 16]
+            - &940 [*542, 17]
+            - &941 [*543, 18]
+            - &942 [*544, 19]
+            - *545
+            - *546
+            - *547
+            - *548
+            - *549
+            - *550
+            - *551
+            - *552
+            - *553
+            - *554
+            - *555
+            - *556
+            - *557
+            - *558
+            - *559
+            - *560
+            - *561
+            - *562
+            - *563
+            - *564
+            - *565
+            - *566
+            - *567
+            - *568
+            - *569
+            - *570
+            - *571
+            - *572
+            - *573
+            - *574
+            - *575
+            - *576
+            - *577
+            - *578
+            - *579
+            - *580
+            - *581
+            - *582
+            - *583
+            - *584
+            - *585
+            - *586
+            - *587
+            - *588
+            - *589
+            - *590
+            - *591
+            - *592
+            - *593
+            - *594
+            - *595
+            - *596
+            - *597
+            - *598
+            - *599
+            - *600
+            - *601
+            - *602
+            - *603
+            - *604
+            - *605
+            - *606
+            - *607
+            - *608
+            - *609
+            - *610
+            - *611
+            - *612
+            - *613
+            - *614
+            - *615
+            - *616
+            - *617
+            - *618
+            - *619
+            - *620
+            - *621
+            - *622
+            - *623
+            - *624
+            - *625
+            - *626
+            - *627
+            - *628
+            - *629
+            - *630
+            - *631
+            - *632
+            - *633
+            - *634
+            - *635
+            - *636
+            - *637
+            - *638
+            - *639
+            - *640
+            - *641
+            - *642
+            - *643
+            - *644
+            - *645
+            - *646
+            - *647
+            - *648
+            - *649
+            - *650
+            - *651
+            - *652
+            - *653
+            - *654
+            - *655
+            - *656
+            - *657
+            - *658
+            - *659
+            - *660
+            - *661
+            - *662
+            - *663
+            - *664
+            - *665
+            - *666
+            - *667
+            - *668
+            - *669
+            - *670
+            - *671
+            - *672
+            - *673
+            - *674
+            - *675
+            - *676
+            - *677
+            - *678
+            - *679
+            - *680
+            - *681
+            - *682
+            - *683
+            - *684
+            - *685
+            - *686
+            - [*687, 0]
+            - *688
+            - *689
+            - *690
+            - *691
+            - *692
+            - *693
+            - *694
+            - *695
+            - *696
+            - *697
+            - *698
+            - *699
+            - *700
+            - *701
+            - *702
+            - *703
+            - *704
+            - *705
+            - *706
+            - *707
+            - *708
+            - *709
+            - *710
+            - *711
+            - *712
+            - *713
+            - *714
+            - *715
+            - *716
+            - *717
+            - *718
+            - *719
+            - *720
+            - *721
+            - *722
+            - *723
+            - *724
+            - *725
+            - *726
+            - *727
+            - *728
+            - *729
+            - *730
+            - *731
+            - *732
+            - *733
+            - *734
+            - *735
+            - *736
+            - *737
+            - *738
+            - *739
+            - *740
+            - *741
+            - *742
+            - *743
+            - *744
+            - *745
+            - *746
+            - *747
+            - *748
+            - *749
+            - *750
+            - *751
+            - *752
+            - *753
+            - *754
+            - *755
+            - *756
+            - *757
+            - *758
+            - *759
+            - *760
+            - *761
+            - *762
+            - *763
+            - *764
+            - *765
+            - *766
+            - *767
+            - *768
+            - *769
+            - *770
+            - *771
+            - *772
+            - *773
+            - *774
+            - *775
+            - *776
+            - *777
+            - *778
+            - *779
+            - *780
+            - *781
+            - *782
+            - *783
+            - *784
+            - *785
+            - *786
+            - *787
+            - *788
+            - *789
+            - *790
+            - *791
+            - *792
+            - *793
+            - *794
+            - *795
+            - *796
+            - *797
+            - *798
+            - *799
+            - *800
+            - *801
+            - *802
+            - *803
+            - *804
+            - *805
+            - *806
+            - *807
+            - *808
+            - *809
+            - *810
+            - *811
+            - *812
+            - *813
+            - *814
+            - *815
+            - *816
+            - *817
+            - *818
+            - *819
+            - *820
+            - *821
+            - *822
+            - *823
+            - *824
+            - *825
+            - *826
+            - *827
+            - *828
+            - *829
+            - *830
+            - *831
+            - *832
+            - *833
+            - *834
+            - *835
+            - *836
+            - *837
+            - *838
+            - *839
+            - *840
+            - *841
+            - *842
+            - *843
+            - *844
+            - *845
+            - *846
+            - *847
+            - *848
+            - *849
+            - *850
+            - *851
+            reached: 1
+            exchanges: []
+            endings: *343
+            logs: {}
+            state:
+              clock: {start: 1798582684.9254472, length: 2.3176686763763428}
+              changes: *355
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *345
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *524
+            fault: null
+            steps:
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *5
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *346
+            - *347
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *852
+            - *853
+            - *362
+            - *348
+            events:
+            - {Answered: 0}
+            - {Answered: 1}
+            - {Answered: 2}
+            - {Answered: 3}
+            - {Answered: 4}
+            - {Answered: 5}
+            - {Answered: 6}
+            - {Answered: 7}
+            - {Answered: 8}
+            - {Answered: 9}
+            - {Answered: 10}
+            - {Answered: 11}
+            - {Answered: 12}
+            - {Answered: 13}
+            - {Answered: 14}
+            - {Answered: 15}
+            - {Answered: 16}
+            - {Answered: 17}
+            - {Answered: 18}
+            - {Answered: 19}
+            - {Answered: 20}
+            - {Answered: 21}
+            - {Answered: 22}
+            - {Answered: 23}
+            - {Answered: 24}
+            - {Answered: 25}
+            - {Answered: 26}
+            - {Answered: 27}
+            - {Answered: 28}
+            - {Answered: 29}
+            - {Answered: 30}
+            - {Answered: 31}
+            - {Answered: 32}
+            - {Answered: 33}
+            - {Answered: 34}
+            - {Answered: 35}
+            - {Answered: 36}
+            - {Answered: 37}
+            - {Answered: 38}
+            - {Answered: 39}
+            - {Answered: 40}
+            - {Answered: 41}
+            - {Answered: 42}
+            - {Answered: 43}
+            - {Answered: 44}
+            - {Answered: 45}
+            - {Answered: 46}
+            - {Answered: 47}
+            - {Answered: 48}
+            - {Answered: 49}
+            - {Answered: 50}
+            - {Answered: 51}
+            - {Answered: 52}
+            - {Answered: 53}
+            - {Answered: 54}
+            - {Answered: 55}
+            - {Answered: 56}
+            - {Answered: 57}
+            - {Answered: 58}
+            - {Answered: 59}
+            - {Answered: 60}
+            - {Answered: 61}
+            - {Answered: 62}
+            - {Answered: 63}
+            - {Answered: 64}
+            - {Answered: 65}
+            - {Answered: 66}
+            - {Answered: 67}
+            - {Answered: 68}
+            - {Answered: 69}
+            - {Answered: 70}
+            - {Answered: 71}
+            - {Answered: 72}
+            - {Answered: 73}
+            - {Answered: 74}
+            - {Answered: 75}
+            - {Answered: 76}
+            - {Answered: 77}
+            - {Answered: 78}
+            - {Answered: 79}
+            - {Answered: 80}
+            - {Answered: 81}
+            - {Answered: 82}
+            - {Answered: 83}
+            - {Answered: 84}
+            - {Answered: 85}
+            - {Answered: 86}
+            - {Answered: 87}
+            - {Answered: 88}
+            - {Answered: 89}
+            - {Answered: 90}
+            - {Answered: 92}
+            - {Answered: 93}
+            - {Answered: 94}
+            - {Answered: 95}
+            - {Answered: 96}
+            - {Answered: 97}
+            - {Answered: 98}
+            - {Answered: 99}
+            - {Answered: 100}
+            - {Answered: 101}
+            - {Answered: 102}
+            - {Answered: 103}
+            - {Answered: 104}
+            - {Answered: 105}
+            - {Answered: 106}
+            - {Answered: 107}
+            - {Answered: 108}
+            - {Answered: 109}
+            - {Answered: 110}
+            - {Answered: 111}
+            - {Answered: 112}
+            - {Answered: 113}
+            - {Answered: 114}
+            - {Answered: 115}
+            - {Answered: 116}
+            - {Answered: 117}
+            - {Answered: 118}
+            - {Answered: 119}
+            - {Answered: 120}
+            - {Answered: 121}
+            - {Answered: 122}
+            - {Answered: 123}
+            - {Answered: 124}
+            - {Answered: 125}
+            - {Answered: 126}
+            - {Answered: 127}
+            - {Answered: 128}
+            - {Answered: 129}
+            - {Answered: 130}
+            - {Answered: 131}
+            - {Answered: 132}
+            - {Answered: 133}
+            - {Answered: 134}
+            - {Answered: 135}
+            - {Answered: 136}
+            - {Answered: 137}
+            - {Answered: 138}
+            - {Answered: 139}
+            - {Answered: 140}
+            - {Answered: 141}
+            - {Answered: 142}
+            - {Answered: 143}
+            - {Answered: 144}
+            - {Answered: 145}
+            - {Answered: 146}
+            - {Answered: 147}
+            - {Answered: 148}
+            - {Answered: 149}
+            - {Answered: 150}
+            - {Answered: 151}
+            - {Answered: 152}
+            - {Answered: 153}
+            - {Answered: 154}
+            - {Answered: 155}
+            - {Answered: 156}
+            - {Answered: 157}
+            - {Answered: 158}
+            - {Answered: 159}
+            - {Answered: 160}
+            - {Answered: 161}
+            - {Paused: 162}
+            - {Answered: 91}
+            - {Answered: 163}
+            - {Answered: 164}
+            - {Answered: 165}
+            - {Answered: 166}
+            - {Answered: 167}
+            - {Answered: 168}
+            - {Answered: 169}
+            - {Answered: 170}
+            - {Answered: 171}
+            - {Answered: 172}
+            - {Answered: 173}
+            - {Answered: 174}
+            - {Answered: 175}
+            - {Answered: 176}
+            - {Answered: 177}
+            - {Answered: 178}
+            - {Answered: 179}
+            - {Answered: 180}
+            - {Answered: 181}
+            - {Answered: 182}
+            - {Answered: 183}
+            - {Answered: 184}
+            - {Answered: 185}
+            - {Answered: 186}
+            - {Answered: 187}
+            - {Answered: 188}
+            - {Answered: 189}
+            - {Answered: 190}
+            - {Answered: 191}
+            - {Answered: 192}
+            - {Answered: 193}
+            - {Answered: 194}
+            - {Answered: 195}
+            - {Answered: 196}
+            - {Answered: 197}
+            - {Answered: 198}
+            - {Answered: 199}
+            - {Answered: 200}
+            - {Answered: 201}
+            - {Answered: 202}
+            - {Answered: 203}
+            - {Answered: 204}
+            - {Answered: 205}
+            - {Answered: 206}
+            - {Answered: 207}
+            - {Answered: 208}
+            - {Answered: 209}
+            - {Answered: 210}
+            - {Answered: 211}
+            - {Answered: 212}
+            - {Answered: 213}
+            - {Answered: 214}
+            - {Answered: 215}
+            - {Answered: 216}
+            - {Answered: 217}
+            - {Answered: 218}
+            - {Answered: 219}
+            - {Answered: 220}
+            - {Answered: 221}
+            - {Answered: 222}
+            - {Answered: 223}
+            - {Answered: 224}
+            - {Answered: 225}
+            - {Answered: 226}
+            - {Answered: 227}
+            - {Answered: 228}
+            - {Answered: 229}
+            - {Answered: 230}
+            - {Answered: 231}
+            - {Answered: 232}
+            - {Answered: 233}
+            - {Answered: 234}
+            - {Answered: 235}
+            - {Answered: 236}
+            - {Answered: 237}
+            - {Answered: 238}
+            - {Answered: 239}
+            - {Answered: 240}
+            - {Answered: 241}
+            - {Answered: 242}
+            - {Answered: 243}
+            - {Answered: 244}
+            - {Answered: 245}
+            - {Answered: 246}
+            - {Answered: 247}
+            - {Answered: 248}
+            - {Answered: 249}
+            - {Answered: 250}
+            - {Answered: 251}
+            - {Answered: 252}
+            - {Answered: 253}
+            - {Answered: 254}
+            - {Answered: 255}
+            - {Answered: 256}
+            - {Answered: 257}
+            - {Answered: 258}
+            - {Answered: 259}
+            - {Answered: 260}
+            - {Answered: 261}
+            - {Answered: 262}
+            - {Answered: 263}
+            - {Answered: 264}
+            - {Answered: 265}
+            - {Answered: 266}
+            - {Answered: 267}
+            - {Answered: 268}
+            - {Answered: 269}
+            - {Answered: 270}
+            - {Answered: 271}
+            - {Answered: 272}
+            - {Answered: 273}
+            - {Answered: 274}
+            - {Answered: 275}
+            - {Answered: 276}
+            - {Answered: 277}
+            - {Answered: 278}
+            - {Answered: 279}
+            - {Answered: 280}
+            - {Answered: 281}
+            - {Answered: 282}
+            - {Answered: 283}
+            - {Answered: 284}
+            - {Answered: 285}
+            - {Answered: 286}
+            - {Answered: 287}
+            - {Answered: 288}
+            - {Answered: 289}
+            - {Answered: 290}
+            - {Answered: 291}
+            - {Answered: 292}
+            - {Answered: 293}
+            - {Answered: 294}
+            - {Answered: 295}
+            - {Answered: 296}
+            - {Answered: 297}
+            - {Answered: 298}
+            - {Answered: 299}
+            - {Answered: 300}
+            - {Answered: 301}
+            - {Answered: 302}
+            - {Answered: 303}
+            - {Answered: 304}
+            - {Answered: 305}
+            - {Answered: 306}
+            - {Answered: 307}
+            - {Answered: 308}
+            - {Answered: 309}
+            - {Answered: 310}
+            - {Answered: 311}
+            - {Answered: 312}
+            - {Answered: 313}
+            - {Answered: 314}
+            - {Answered: 315}
+            - {Answered: 316}
+            - {Answered: 317}
+            - {Answered: 318}
+            - {Answered: 319}
+            - {Answered: 320}
+            - {Answered: 321}
+            - {Answered: 322}
+            - {Answered: 323}
+            - {Answered: 324}
+            - {Ended: B}
+            - {Answered: 162}
+            - {Answered: 325}
+            - {Ended: A}
+            trace:
+            - *363
+            - *364
+            - *365
+            - *366
+            - *367
+            - *368
+            - *369
+            - *370
+            - *371
+            - *372
+            - *373
+            - *374
+            - *375
+            - *376
+            - *377
+            - *378
+            - *379
+            - *380
+            - *381
+            - *854
+            - *855
+            - *856
+            - *857
+            - *858
+            - *859
+            - *860
+            - *861
+            - *862
+            - *863
+            - *864
+            - *865
+            - *866
+            - *867
+            - *868
+            - *869
+            - *870
+            - *871
+            - *872
+            - *873
+            - *874
+            - *875
+            - *876
+            - *877
+            - *878
+            - *879
+            - *880
+            - *881
+            - *882
+            - *883
+            - *884
+            - *885
+            - *886
+            - *887
+            - *888
+            - *889
+            - *890
+            - *891
+            - *892
+            - *893
+            - *894
+            - *895
+            - *896
+            - *897
+            - *898
+            - *899
+            - *900
+            - *901
+            - *902
+            - *903
+            - *904
+            - *905
+            - *906
+            - *907
+            - *908
+            - *909
+            - *910
+            - *911
+            - *912
+            - *913
+            - *914
+            - *915
+            - *916
+            - *917
+            - *918
+            - *919
+            - *920
+            - *921
+            - *922
+            - *923
+            - *924
+            - *925
+            - *617
+            - *618
+            - *619
+            - *620
+            - *621
+            - *622
+            - *623
+            - *624
+            - *625
+            - *626
+            - *627
+            - *628
+            - *629
+            - *630
+            - *631
+            - *632
+            - *633
+            - *634
+            - *635
+            - *636
+            - *637
+            - *638
+            - *639
+            - *640
+            - *641
+            - *642
+            - *643
+            - *644
+            - *645
+            - *646
+            - *647
+            - *648
+            - *649
+            - *650
+            - *651
+            - *652
+            - *653
+            - *654
+            - *655
+            - *656
+            - *657
+            - *658
+            - *659
+            - *660
+            - *661
+            - *662
+            - *663
+            - *664
+            - *665
+            - *666
+            - *667
+            - *668
+            - *669
+            - *670
+            - *671
+            - *672
+            - *673
+            - *674
+            - *675
+            - *676
+            - *677
+            - *678
+            - *679
+            - *680
+            - *681
+            - *682
+            - *683
+            - *684
+            - *685
+            - *686
+            - [*687, 91]
+            - *688
+            - *689
+            - *690
+            - *691
+            - *692
+            - *693
+            - *694
+            - *695
+            - *696
+            - *697
+            - *698
+            - *699
+            - *700
+            - *701
+            - *702
+            - *703
+            - *704
+            - *705
+            - *706
+            - *707
+            - *708
+            - *709
+            - *710
+            - *711
+            - *712
+            - *713
+            - *714
+            - *715
+            - *716
+            - *717
+            - *718
+            - *719
+            - *720
+            - *721
+            - *722
+            - *723
+            - *724
+            - *725
+            - *726
+            - *727
+            - *728
+            - *729
+            - *730
+            - *731
+            - *732
+            - *733
+            - *734
+            - *735
+            - *736
+            - *737
+            - *738
+            - *739
+            - *740
+            - *741
+            - *742
+            - *743
+            - *744
+            - *745
+            - *746
+            - *747
+            - *748
+            - *749
+            - *750
+            - *751
+            - *752
+            - *753
+            - *754
+            - *755
+            - *756
+            - *757
+            - *758
+            - *759
+            - *760
+            - *761
+            - *762
+            - *763
+            - *764
+            - *765
+            - *766
+            - *767
+            - *768
+            - *769
+            - *770
+            - *771
+            - *772
+            - *773
+            - *774
+            - *775
+            - *776
+            - *777
+            - *778
+            - *779
+            - *780
+            - *781
+            - *782
+            - *783
+            - *784
+            - *785
+            - *786
+            - *787
+            - *788
+            - *789
+            - *790
+            - *791
+            - *792
+            - *793
+            - *794
+            - *795
+            - *796
+            - *797
+            - *798
+            - *799
+            - *800
+            - *801
+            - *802
+            - *803
+            - *804
+            - *805
+            - *806
+            - *807
+            - *808
+            - *809
+            - *810
+            - *811
+            - *812
+            - *813
+            - *814
+            - *815
+            - *816
+            - *817
+            - *818
+            - *819
+            - *820
+            - *821
+            - *822
+            - *823
+            - *824
+            - *825
+            - *826
+            - *827
+            - *828
+            - *829
+            - *830
+            - *831
+            - *832
+            - *833
+            - *834
+            - *835
+            - *836
+            - *837
+            - *838
+            - *839
+            - *840
+            - *841
+            - *842
+            - *843
+            - *844
+            - *845
+            - *846
+            - *847
+            - *848
+            - *849
+            - *850
+            - *851
+            reached: 1
+            exchanges: []
+            endings: *343
+            logs: {}
+            state:
+              clock: {start: 1798582687.2520926, length: 2.461050510406494}
+              changes: *355
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *345
+              delay_queues: []
+              has_unread_keys: false
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*342]}
+            fault: null
+            steps:
+            - *1
+            - *1
+            - *1
+            - *1
+            - *5
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *1
+            - *346
+            - *347
+            - *348
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *5
+            - *926
+            - *927
+            - *362
+            events:
+            - {Answered: 0}
+            - {Answered: 1}
+            - {Answered: 2}
+            - {Answered: 3}
+            - {Answered: 5}
+            - {Answered: 6}
+            - {Answered: 7}
+            - {Answered: 8}
+            - {Answered: 9}
+            - {Answered: 10}
+            - {Answered: 11}
+            - {Answered: 12}
+            - {Answered: 13}
+            - {Answered: 14}
+            - {Answered: 15}
+            - {Answered: 16}
+            - {Answered: 17}
+            - {Answered: 18}
+            - {Answered: 19}
+            - {Answered: 20}
+            - {Answered: 21}
+            - {Answered: 22}
+            - {Answered: 23}
+            - {Answered: 24}
+            - {Answered: 25}
+            - {Answered: 26}
+            - {Answered: 27}
+            - {Answered: 28}
+            - {Answered: 29}
+            - {Answered: 30}
+            - {Answered: 31}
+            - {Answered: 32}
+            - {Answered: 33}
+            - {Answered: 34}
+            - {Answered: 35}
+            - {Answered: 36}
+            - {Answered: 37}
+            - {Answered: 38}
+            - {Answered: 39}
+            - {Answered: 40}
+            - {Answered: 41}
+            - {Answered: 42}
+            - {Answered: 43}
+            - {Answered: 44}
+            - {Answered: 45}
+            - {Answered: 46}
+            - {Answered: 47}
+            - {Answered: 48}
+            - {Answered: 49}
+            - {Answered: 50}
+            - {Answered: 51}
+            - {Answered: 52}
+            - {Answered: 53}
+            - {Answered: 54}
+            - {Answered: 55}
+            - {Answered: 56}
+            - {Answered: 57}
+            - {Answered: 58}
+            - {Answered: 59}
+            - {Answered: 60}
+            - {Answered: 61}
+            - {Answered: 62}
+            - {Answered: 63}
+            - {Answered: 64}
+            - {Answered: 65}
+            - {Answered: 66}
+            - {Answered: 67}
+            - {Answered: 68}
+            - {Answered: 69}
+            - {Answered: 70}
+            - {Answered: 71}
+            - {Answered: 72}
+            - {Answered: 73}
+            - {Answered: 74}
+            - {Answered: 75}
+            - {Answered: 76}
+            - {Answered: 77}
+            - {Answered: 78}
+            - {Answered: 79}
+            - {Answered: 80}
+            - {Answered: 81}
+            - {Answered: 82}
+            - {Answered: 83}
+            - {Answered: 84}
+            - {Answered: 85}
+            - {Answered: 86}
+            - {Answered: 87}
+            - {Answered: 88}
+            - {Answered: 89}
+            - {Answered: 90}
+            - {Answered: 91}
+            - {Answered: 92}
+            - {Answered: 93}
+            - {Answered: 94}
+            - {Answered: 95}
+            - {Answered: 96}
+            - {Answered: 97}
+            - {Answered: 98}
+            - {Answered: 99}
+            - {Answered: 100}
+            - {Answered: 101}
+            - {Answered: 102}
+            - {Answered: 103}
+            - {Answered: 104}
+            - {Answered: 105}
+            - {Answered: 106}
+            - {Answered: 107}
+            - {Answered: 108}
+            - {Answered: 109}
+            - {Answered: 110}
+            - {Answered: 111}
+            - {Answered: 112}
+            - {Answered: 113}
+            - {Answered: 114}
+            - {Answered: 115}
+            - {Answered: 116}
+            - {Answered: 117}
+            - {Answered: 118}
+            - {Answered: 119}
+            - {Answered: 120}
+            - {Answered: 121}
+            - {Answered: 122}
+            - {Answered: 123}
+            - {Answered: 124}
+            - {Answered: 125}
+            - {Answered: 126}
+            - {Answered: 127}
+            - {Answered: 128}
+            - {Answered: 129}
+            - {Answered: 130}
+            - {Answered: 131}
+            - {Answered: 132}
+            - {Answered: 133}
+            - {Answered: 134}
+            - {Answered: 135}
+            - {Answered: 136}
+            - {Answered: 137}
+            - {Answered: 138}
+            - {Answered: 139}
+            - {Answered: 140}
+            - {Answered: 141}
+            - {Answered: 142}
+            - {Answered: 143}
+            - {Answered: 144}
+            - {Answered: 145}
+            - {Answered: 146}
+            - {Answered: 147}
+            - {Answered: 148}
+            - {Answered: 149}
+            - {Answered: 150}
+            - {Answered: 151}
+            - {Answered: 152}
+            - {Answered: 153}
+            - {Answered: 154}
+            - {Answered: 155}
+            - {Answered: 156}
+            - {Answered: 157}
+            - {Answered: 158}
+            - {Answered: 159}
+            - {Answered: 160}
+            - {Answered: 161}
+            - {Answered: 162}
+            - {Paused: 163}
+            - {Answered: 4}
+            - {Answered: 164}
+            - {Answered: 165}
+            - {Answered: 166}
+            - {Answered: 167}
+            - {Answered: 168}
+            - {Answered: 169}
+            - {Answered: 170}
+            - {Answered: 171}
+            - {Answered: 172}
+            - {Answered: 173}
+            - {Answered: 174}
+            - {Answered: 175}
+            - {Answered: 176}
+            - {Answered: 177}
+            - {Answered: 178}
+            - {Answered: 179}
+            - {Answered: 180}
+            - {Answered: 181}
+            - {Answered: 182}
+            - {Answered: 183}
+            - {Answered: 184}
+            - {Answered: 185}
+            - {Answered: 186}
+            - {Answered: 187}
+            - {Answered: 188}
+            - {Answered: 189}
+            - {Answered: 190}
+            - {Answered: 191}
+            - {Answered: 192}
+            - {Answered: 193}
+            - {Answered: 194}
+            - {Answered: 195}
+            - {Answered: 196}
+            - {Answered: 197}
+            - {Answered: 198}
+            - {Answered: 199}
+            - {Answered: 200}
+            - {Answered: 201}
+            - {Answered: 202}
+            - {Answered: 203}
+            - {Answered: 204}
+            - {Answered: 205}
+            - {Answered: 206}
+            - {Answered: 207}
+            - {Answered: 208}
+            - {Answered: 209}
+            - {Answered: 210}
+            - {Answered: 211}
+            - {Answered: 212}
+            - {Answered: 213}
+            - {Answered: 214}
+            - {Answered: 215}
+            - {Answered: 216}
+            - {Answered: 217}
+            - {Answered: 218}
+            - {Answered: 219}
+            - {Answered: 220}
+            - {Answered: 221}
+            - {Answered: 222}
+            - {Answered: 223}
+            - {Answered: 224}
+            - {Answered: 225}
+            - {Answered: 226}
+            - {Answered: 227}
+            - {Answered: 228}
+            - {Answered: 229}
+            - {Answered: 230}
+            - {Answered: 231}
+            - {Answered: 232}
+            - {Answered: 233}
+            - {Answered: 234}
+            - {Answered: 235}
+            - {Answered: 236}
+            - {Answered: 237}
+            - {Answered: 238}
+            - {Answered: 239}
+            - {Answered: 240}
+            - {Answered: 241}
+            - {Answered: 242}
+            - {Answered: 243}
+            - {Answered: 244}
+            - {Answered: 245}
+            - {Answered: 246}
+            - {Answered: 247}
+            - {Answered: 248}
+            - {Answered: 249}
+            - {Answered: 250}
+            - {Answered: 251}
+            - {Answered: 252}
+            - {Answered: 253}
+            - {Answered: 254}
+            - {Answered: 255}
+            - {Answered: 256}
+            - {Answered: 257}
+            - {Answered: 258}
+            - {Answered: 259}
+            - {Answered: 260}
+            - {Answered: 261}
+            - {Answered: 262}
+            - {Answered: 263}
+            - {Answered: 264}
+            - {Answered: 265}
+            - {Answered: 266}
+            - {Answered: 267}
+            - {Answered: 268}
+            - {Answered: 269}
+            - {Answered: 270}
+            - {Answered: 271}
+            - {Answered: 272}
+            - {Answered: 273}
+            - {Answered: 274}
+            - {Answered: 275}
+            - {Answered: 276}
+            - {Answered: 277}
+            - {Answered: 278}
+            - {Answered: 279}
+            - {Answered: 280}
+            - {Answered: 281}
+            - {Answered: 282}
+            - {Answered: 283}
+            - {Answered: 284}
+            - {Answered: 285}
+            - {Answered: 286}
+            - {Answered: 287}
+            - {Answered: 288}
+            - {Answered: 289}
+            - {Answered: 290}
+            - {Answered: 291}
+            - {Answered: 292}
+            - {Answered: 293}
+            - {Answered: 294}
+            - {Answered: 295}
+            - {Answered: 296}
+            - {Answered: 297}
+            - {Answered: 298}
+            - {Answered: 299}
+            - {Answered: 300}
+            - {Answered: 301}
+            - {Answered: 302}
+            - {Answered: 303}
+            - {Answered: 304}
+            - {Answered: 305}
+            - {Answered: 306}
+            - {Answered: 307}
+            - {Answered: 308}
+            - {Answered: 309}
+            - {Answered: 310}
+            - {Answered: 311}
+            - {Answered: 312}
+            - {Answered: 313}
+            - {Answered: 314}
+            - {Answered: 315}
+            - {Answered: 316}
+            - {Answered: 317}
+            - {Answered: 318}
+            - {Answered: 319}
+            - {Answered: 320}
+            - {Answered: 321}
+            - {Answered: 322}
+            - {Answered: 323}
+            - {Answered: 324}
+            - {Answered: 325}
+            - {Ended: B}
+            - {Answered: 163}
+            - {Ended: A}
+            trace:
+            - *363
+            - *364
+            - *365
+            - *366
+            - *928
+            - *929
+            - *930
+            - *931
+            - *932
+            - *933
+            - *934
+            - *935
+            - *936
+            - *937
+            - *938
+            - *939
+            - *940
+            - *941
+            - *942
+            - *545
+            - *546
+            - *547
+            - *548
+            - *549
+            - *550
+            - *551
+            - *552
+            - *553
+            - *554
+            - *555
+            - *556
+            - *557
+            - *558
+            - *559
+            - *560
+            - *561
+            - *562
+            - *563
+            - *564
+            - *565
+            - *566
+            - *567
+            - *568
+            - *569
+            - *570
+            - *571
+            - *572
+            - *573
+            - *574
+            - *575
+            - *576
+            - *577
+            - *578
+            - *579
+            - *580
+            - *581
+            - *582
+            - *583
+            - *584
+            - *585
+            - *586
+            - *587
+            - *588
+            - *589
+            - *590
+            - *591
+            - *592
+            - *593
+            - *594
+            - *595
+            - *596
+            - *597
+            - *598
+            - *599
+            - *600
+            - *601
+            - *602
+            - *603
+            - *604
+            - *605
+            - *606
+            - *607
+            - *608
+            - *609
+            - *610
+            - *611
+            - *612
+            - *613
+            - *614
+            - *615
+            - *616
+            - *617
+            - *618
+            - *619
+            - *620
+            - *621
+            - *622
+            - *623
+            - *624
+            - *625
+            - *626
+            - *627
+            - *628
+            - *629
+            - *630
+            - *631
+            - *632
+            - *633
+            - *634
+            - *635
+            - *636
+            - *637
+            - *638
+            - *639
+            - *640
+            - *641
+            - *642
+            - *643
+            - *644
+            - *645
+            - *646
+            - *647
+            - *648
+            - *649
+            - *650
+            - *651
+            - *652
+            - *653
+            - *654
+            - *655
+            - *656
+            - *657
+            - *658
+            - *659
+            - *660
+            - *661
+            - *662
+            - *663
+            - *664
+            - *665
+            - *666
+            - *667
+            - *668
+            - *669
+            - *670
+            - *671
+            - *672
+            - *673
+            - *674
+            - *675
+            - *676
+            - *677
+            - *678
+            - *679
+            - *680
+            - *681
+            - *682
+            - *683
+            - *684
+            - *685
+            - *686
+            - [*943, 162]
+            - [*687, 4]
+            - [*944, 164]
+            - [*945, 165]
+            - [*946, 166]
+            - [*947, 167]
+            - [*948, 168]
+            - [*949, 169]
+            - [*950, 170]
+            - [*951, 171]
+            - [*952, 172]
+            - [*953, 173]
+            - [*954, 174]
+            - [*955, 175]
+            - [*956, 176]
+            - [*957, 177]
+            - [*958, 178]
+            - [*959, 179]
+            - [*960, 180]
+            - [*961, 181]
+            - [*962, 182]
+            - [*963, 183]
+            - [*964, 184]
+            - [*965, 185]
+            - [*966, 186]
+            - [*967, 187]
+            - [*968, 188]
+            - [*969, 189]
+            - [*970, 190]
+            - [*971, 191]
+            - [*972, 192]
+            - [*973, 193]
+            - [*974, 194]
+            - [*975, 195]
+            - [*976, 196]
+            - [*977, 197]
+            - [*978, 198]
+            - [*979, 199]
+            - [*980, 200]
+            - [*981, 201]
+            - [*982, 202]
+            - [*983, 203]
+            - [*984, 204]
+            - [*985, 205]
+            - [*986, 206]
+            - [*987, 207]
+            - [*988, 208]
+            - [*989, 209]
+            - [*990, 210]
+            - [*991, 211]
+            - [*992, 212]
+            - [*993, 213]
+            - [*994, 214]
+            - [*995, 215]
+            - [*996, 216]
+            - [*997, 217]
+            - [*998, 218]
+            - [*999, 219]
+            - [*1000, 220]
+            - [*1001, 221]
+            - [*1002, 222]
+            - [*1003, 223]
+            - [*1004, 224]
+            - [*1005, 225]
+            - [*1006, 226]
+            - [*1007, 227]
+            - [*1008, 228]
+            - [*1009, 229]
+            - [*1010, 230]
+            - [*1011, 231]
+            - [*1012, 232]
+            - [*1013, 233]
+            - [*1014, 234]
+            - [*1015, 235]
+            - [*1016, 236]
+            - [*1017, 237]
+            - [*1018, 238]
+            - [*1019, 239]
+            - [*1020, 240]
+            - [*1021, 241]
+            - [*1022, 242]
+            - [*1023, 243]
+            - [*1024, 244]
+            - [*1025, 245]
+            - [*1026, 246]
+            - [*1027, 247]
+            - [*1028, 248]
+            - [*1029, 249]
+            - [*1030, 250]
+            - [*1031, 251]
+            - [*1032, 252]
+            - [*1033, 253]
+            - [*1034, 254]
+            - [*1035, 255]
+            - [*1036, 256]
+            - [*1037, 257]
+            - [*1038, 258]
+            - [*1039, 259]
+            - [*1040, 260]
+            - [*1041, 261]
+            - [*1042, 262]
+            - [*1043, 263]
+            - [*1044, 264]
+            - [*1045, 265]
+            - [*1046, 266]
+            - [*1047, 267]
+            - [*1048, 268]
+            - [*1049, 269]
+            - [*1050, 270]
+            - [*1051, 271]
+            - [*1052, 272]
+            - [*1053, 273]
+            - [*1054, 274]
+            - [*1055, 275]
+            - [*1056, 276]
+            - [*1057, 277]
+            - [*1058, 278]
+            - [*1059, 279]
+            - [*1060, 280]
+            - [*1061, 281]
+            - [*1062, 282]
+            - [*1063, 283]
+            - [*1064, 284]
+            - [*1065, 285]
+            - [*1066, 286]
+            - [*1067, 287]
+            - [*1068, 288]
+            - [*1069, 289]
+            - [*1070, 290]
+            - [*1071, 291]
+            - [*1072, 292]
+            - [*1073, 293]
+            - [*1074, 294]
+            - [*1075, 295]
+            - [*1076, 296]
+            - [*1077, 297]
+            - [*1078, 298]
+            - [*1079, 299]
+            - [*1080, 300]
+            - [*1081, 301]
+            - [*1082, 302]
+            - [*1083, 303]
+            - [*1084, 304]
+            - [*1085, 305]
+            - [*1086, 306]
+            - [*1087, 307]
+            - [*1088, 308]
+            - [*1089, 309]
+            - [*1090, 310]
+            - [*1091, 311]
+            - [*1092, 312]
+            - [*1093, 313]
+            - [*1094, 314]
+            - [*1095, 315]
+            - [*1096, 316]
+            - [*1097, 317]
+            - [*1098, 318]
+            - [*1099, 319]
+            - [*1100, 320]
+            - [*1101, 321]
+            - [*1102, 322]
+            - [*1103, 323]
+            - [*1104, 324]
+            - [*1105, 325]
+            - [*1106, 163]
+            reached: 1
+            exchanges: []
+            endings: *343
+            logs: {}
+            state:
+              clock: {start: 1798582689.8954453, length: 2.058115005493164}
+              changes: *344
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *345
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups:
+    - - race
+      - 1
+      - window_end: UPDATE counters SET n = 1 WHERE id = 1
+        sources:
+          was_tried: true
+          traces: [[84547509, [&1107 {file: kinds.py, line: 86, function: late_race, is_package: false}, &1108 {file: kinds.py, line: 252, function: null, is_package: false}]], [4142018387, [{file: kinds.py, line: 41, function: one, is_package: false}, *1107, *1108]]]
+          naming_table: [[4142018387, *1107], [84547509, *1107]]
+        fix: Untried
+  unchecked: []
+  aborted: null
