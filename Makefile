@@ -1,6 +1,7 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all servers build test-build test test-slow test-current test-all \
-  test-exhaustive test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
+  test-required test-exhaustive test-variants test-checkers test-client-cases test-other-cases case record-case \
+  test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
 .NOTPARALLEL:
@@ -12,7 +13,7 @@ export PATH := $(PATH):$(CURDIR)/.venv/bin:/usr/sbin
 # Most tests wait for servers. Heavy ones share the budget in tests/it/support/cpu_budget.rs.
 TESTS_PER_CORE := 3
 # Slow tests wait more: for timeouts, and for their share.
-test-slow: TESTS_PER_CORE := 5
+test-slow test-required: TESTS_PER_CORE := 5
 export RUST_TEST_THREADS ?= $(shell expr $(TESTS_PER_CORE) '*' $$(getconf _NPROCESSORS_ONLN))
 
 # A failed test prints only its location. For a backtrace: make test RUST_BACKTRACE=1
@@ -112,6 +113,9 @@ install-examples:
 	@scripts/pypi huey huey==3.5.5
 	@scripts/pypi tooz tooz==9.2.0
 	@scripts/pypi schemathesis schemathesis==4.32.5
+	@ruby -e 'gem "sidekiq"' 2>/dev/null || scripts/need - ruby-sidekiq
+	@ruby -e 'gem "railties"' 2>/dev/null || scripts/need - ruby-railties
+	@ruby -e 'gem "webrick"' 2>/dev/null || scripts/need - ruby-webrick
 	@ruby -e 'gem "activerecord"' 2>/dev/null || scripts/need - ruby-activerecord
 	@ruby -e 'gem "pg"' 2>/dev/null || scripts/need - ruby-pg
 	@ruby -e 'gem "mysql2"' 2>/dev/null || scripts/need - ruby-mysql2
@@ -161,7 +165,8 @@ servers: install-servers
 
 # The timeout keeps a test binary from hanging forever.
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
-test test-slow test-exhaustive: export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
+EXHAUSTIVE := test-variants test-checkers test-client-cases test-other-cases
+test test-slow test-required $(EXHAUSTIVE): export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
 
 # Also makes target/debug/locklab. `cargo build` would compile the dependencies again, with fewer features.
 test-build: install-build
@@ -177,10 +182,31 @@ test-all: install-test-all test test-slow ## run `make test` and `make test-slow
 test-slow: install-test-all ## run the slow tests
 	cargo test --quiet --locked --workspace --test it -- --ignored --skip exhaustive_
 
-# The longest suite takes 50 minutes on 2 cores.
-test-exhaustive: export TEST_DEADLINE := 90m
-test-exhaustive: install-test-all install-examples ## run the daily tests: more seeds, libraries and variants
-	cargo test --quiet --locked --workspace --tests --no-fail-fast -- --ignored exhaustive_
+test-required: install-test-all ## run the slow tests that every change must pass: tests/required.txt
+	@scripts/test-required
+
+test-exhaustive: $(EXHAUSTIVE) ## run the daily tests: more seeds, libraries and variants
+
+# Four parts, so that each takes less than the 40 minutes of scripts/deadline.
+$(EXHAUSTIVE): install-test-all install-examples
+IGNORED := cargo test --quiet --locked --workspace --no-fail-fast --tests -- --ignored
+test-variants:
+	$(IGNORED) exhaustive_ --skip check:: --skip check_app::
+test-checkers:
+	$(IGNORED) --exact $$($(IGNORED) --list exhaustive_ --skip check_app::cases:: | sed -n 's/^\(check.*\): test$$/\1/p')
+test-client-cases:
+	$(IGNORED) check_app::cases::exhaustive_clients
+test-other-cases:
+	$(IGNORED) check_app::cases::exhaustive_kinds check_app::cases::exhaustive_on_mysql
+
+case record-case: install-backends install-check install-examples test-build
+CASES = scripts/pypi yaml pyyaml==6.0.3 && .venv/bin/python scripts/cases.py
+case: ## run cases of tests/check-app/cases.tsv on real servers, and print their reports. NAME may have a *
+	@$(CASES) '$(NAME)'
+
+record-case: ## run those cases, save their runs, and update their snapshots
+	@$(CASES) --record '$(NAME)'
+	INSTA_UPDATE=always cargo test --quiet --locked --workspace --test saved_runs
 
 test-nemesis: install-backends test-build ## run two minutes of nemesis, with the build of the tests
 	target/debug/locklab nemesis --duration 120s --rate 100 --seed 1

@@ -47,9 +47,12 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [test-exhaustive, test-nemesis, test-current, compose-check, lint-features, bench-real-bugs, bare-machine]
+        stage:
+          [test-slow, test-variants, test-checkers, test-client-cases, test-other-cases, test-nemesis, test-current,
+           compose-check, lint-features, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    # The stage's 40 minutes, and the build before it.
+    timeout-minutes: 60
     container: *debian
     steps:
       - *checkout
