@@ -23,7 +23,7 @@ const PARKED_UNTIL: i64 = 7_258_118_400_000;
 /// No limiter sets a longer TTL.
 const PARKED_MIN: Duration = Duration::from_secs(100 * 365 * 86_400);
 const ATTEMPTS_MAX: usize = 100;
-/// Since Redis 7.2, the clock stands still during a script. So the wait is several short ones.
+/// Since Redis 7.2, the clock is frozen during a script. So the wait is several short ones.
 const WAITS: usize = 12;
 
 /// Begins each of the scripts below, which return a time in ms.

@@ -55,12 +55,12 @@ pub(crate) fn applies(timing: Timing, context: &Context<'_>) -> bool {
         }
         Timing::LongWait => "the lease of a worker that had waited was not timed",
     };
-    let remedy = match profile.ttl {
+    let fix = match profile.ttl {
         Some(ttl) if ttl > limit => format!("lower the TTL to {} or less", seconds(limit)),
         Some(_) if timing != Timing::LongWait || profile.lease.is_some() => return true,
         _ => "pass --ttl".to_owned(),
     };
-    context.note_gap(format!("{untested} ({remedy})"));
+    context.note_gap(format!("{untested} ({fix})"));
     false
 }
 
