@@ -127,11 +127,11 @@ async fn answer(
 
     let configured = replies.iter().find(|it| it.matches(&head.method, path));
     let known = path.split('/').rfind(|it| it.starts_with(ID_PREFIX));
-    let is_lookup = head.method.is_safe() && (configured.is_some() || known.is_some());
+    let is_lookup = head.method.is_safe();
     let id = known.filter(|_| is_lookup).map_or_else(new_id, str::to_owned);
     let (status, mut reply) = configured
         .map_or((200, json!({ "status": "succeeded" })), |it| (it.status, it.body.clone()));
-    if let Some(members) = reply.as_object_mut().filter(|_| !is_lookup || known.is_some()) {
+    if let Some(members) = reply.as_object_mut().filter(|_| !is_lookup || known.is_some() || configured.is_none()) {
         members.entry("id").or_insert(json!(id));
     }
     let call = Call {
