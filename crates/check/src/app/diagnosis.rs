@@ -1,9 +1,15 @@
 //! Explains a finding: which anomaly it is, where in the source, and which fix removes it.
 
 pub(crate) mod anomaly;
+mod cycle;
 mod deadlock;
 pub(crate) mod explanation;
+pub(crate) mod fingerprint;
+pub(crate) mod graph;
+mod harmed;
 mod locks;
+mod overlap;
+pub(crate) mod source_files;
 pub(crate) mod source_lines;
 pub(crate) mod stack_trace;
 mod stale_read;

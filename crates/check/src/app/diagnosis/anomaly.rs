@@ -1,26 +1,32 @@
-//! Names the anomaly of a finding from its steps. If none fits, there is no advice.
+//! Explains a finding from its steps. Without a cycle of dependencies, it only shows them.
 
 use std::collections::BTreeSet;
 
 use crate::app::{
     diagnosis::{
+        cycle::{self, Conflicting},
         deadlock,
         explanation::{Anomaly, Explanation},
-        locks, stale_read,
+        graph::{Dependency, Graph},
+        harmed::{self, Harmed},
         timeline::Timeline,
     },
     judge::{
         baseline::Baseline,
-        comparison::{difference::DifferenceKind, record::Source},
+        comparison::{
+            difference::{Difference, DifferenceKind},
+            record::Source,
+        },
+        gravity::Gravity,
         verdict::Verdict,
         verdict_rules::Harm,
     },
     run::{
-        history::{Event, Run},
+        history::Run,
         ids::{Role, Slot},
-        step::{Step, StepIndex, Tampering},
+        step::{StepIndex, Tampering},
     },
-    statement::sql_facts::{Aggregate, Kind},
+    statement::sql_facts::{Kind, Verb},
     testbed::database::table,
 };
 
@@ -33,196 +39,131 @@ pub(crate) struct Diagnosis {
     pub culprits: Vec<StepIndex>,
     /// All steps of the conflict.
     pub steps: BTreeSet<StepIndex>,
+    /// The cycle that the explanation describes, if it has one.
+    pub cycle: Vec<Dependency>,
+    /// The differences of the harm, the gravest first.
+    pub differences: Vec<Difference>,
+}
+
+impl Diagnosis {
+    /// The steps that conflict. Findings with the same statements here have one cause.
+    pub(crate) fn conflicting_steps(&self) -> Vec<StepIndex> {
+        match self.cycle[..] {
+            [] => self.culprits.clone(),
+            _ => self.cycle.iter().flat_map(|edge| [edge.from, edge.to]).collect(),
+        }
+    }
 }
 
 pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagnosis {
     let timeline = Timeline::new(run);
-    let is_ignored = |step: &Step| {
-        let tables = &step.statement.tables;
-        !tables.is_empty() && tables.iter().all(|it| baseline.ignored.has_word(it))
+    let harmed = Harmed::new(harm, &timeline);
+    let graph = Graph::new(&timeline, &harmed, baseline);
+    // A deadlock is a cycle of waits, and an aborted transaction has no lasting write.
+    let aborted = match harm.verdict {
+        Verdict::Deadlock => deadlock::explain(&timeline),
+        Verdict::Error => {
+            deadlock::missing_retry(&timeline).or_else(|| duplicate_object(&timeline))
+        }
+        _ => None,
     };
-    let named =
-        harm.differences.iter().filter(|it| !matches!(it.source, Source::Reply | Source::Redis));
-    let mut harmed: BTreeSet<String> = named.map(|it| table::word(&it.name)).collect();
-    let failed = timeline.all().filter(|it| timeline[*it].reply.conflict().is_some());
-    harmed.extend(failed.filter_map(|it| timeline[it].statement.target.clone()));
-    let stale_read = || {
-        let stale = stale_read::find(&timeline, &harmed, baseline, &is_ignored)?;
-        locks::explain(&timeline, stale).or_else(|| {
-            Some(locks::note_different_keys(
-                &timeline,
-                stale,
-                stale_read::explain(&timeline, stale)?,
-            ))
-        })
-    };
-    let has_extra_rows =
-        harm.differences.iter().any(|it| matches!(it.kind, DifferenceKind::Extra { .. }));
+    let cycle =
+        (!run.plan.pauses.is_empty() && aborted.is_none() && harm.verdict != Verdict::Deadlock)
+            .then(|| graph.cycle())
+            .flatten();
+    let conflicting = cycle.map(|cycle| Conflicting {
+        timeline: &timeline,
+        graph: &graph,
+        harmed: &harmed,
+        baseline,
+        cycle,
+    });
     let explanation = match harm.verdict {
         Verdict::Retry | Verdict::Repeat => retry(&timeline, harm),
         Verdict::LostEvent | Verdict::PartialLoss => swallowed_error(&timeline),
         _ if run.plan.pauses.is_empty() => None,
-        Verdict::Deadlock => deadlock::explain(&timeline),
-        Verdict::LeaseExpired => expired_lock(&timeline, stale_read()),
-        Verdict::Cache => stale_cache(&timeline).or_else(stale_read),
-        Verdict::Leftover => {
-            job_before_commit(&timeline).or_else(|| partial_commit(&timeline, &harmed))
-        }
-        _ => job_before_commit(&timeline)
-            .or_else(|| {
-                deadlock::missing_retry(&timeline).filter(|_| harm.verdict == Verdict::Error)
-            })
-            .or_else(|| locks::ignored_refusal(&timeline))
-            .or_else(|| locks::ignored_empty_lock(&timeline, baseline))
-            .or_else(|| ignored_row_count(&timeline, baseline, &is_ignored))
-            .or_else(|| read_back(&timeline, harm, baseline))
-            .or_else(stale_read)
-            .or_else(|| locks::merged_replacements(&timeline).filter(|_| has_extra_rows)),
+        Verdict::LeaseExpired => expired_lock(&timeline, conflicting.and_then(cycle::explain)),
+        Verdict::Leftover => partial_commit(&timeline, &harmed)
+            .or_else(|| conflicting.and_then(cycle::noticed_conflict))
+            .or_else(|| conflicting.and_then(cycle::explain)),
+        _ => aborted.or_else(|| conflicting.and_then(cycle::explain)),
     };
     let (culprits, mut steps) = match &explanation {
         Some(it) => (it.culprits.clone(), it.culprits.iter().chain(&it.context).copied().collect()),
-        None => unexplained(&timeline, &harmed, &is_ignored),
+        None => unexplained(&timeline, &harmed, baseline),
     };
-    let is_notable = |it: &StepIndex| {
-        timeline[*it].reply.conflict().is_some() || timeline[*it].tampering.is_some()
+    let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
+    steps.extend(cycle.iter().flat_map(|edge| [edge.from, edge.to]));
+
+    let tables: BTreeSet<&String> =
+        culprits.iter().flat_map(|step| &timeline[*step].statement.tables).collect();
+    let mut differences = harm.differences.clone();
+    differences.sort_by_key(|difference| {
+        (
+            Gravity::of(difference),
+            difference.source == Source::Table,
+            !tables.contains(&table::word(&difference.name)),
+        )
+    });
+    steps.extend(
+        differences.first().into_iter().flat_map(|first| harmed::damaging_writes(&timeline, first)),
+    );
+
+    let is_notable = |step: &StepIndex| {
+        timeline[*step].reply.conflict().is_some() || timeline[*step].tampering.is_some()
     };
     steps.extend(timeline.all().filter(is_notable).take(SHOWN_MAX));
-    let ends: Vec<StepIndex> = steps.iter().filter_map(|it| timeline.end_of(*it)).collect();
+    let ends: Vec<StepIndex> = steps.iter().filter_map(|step| timeline.end_of(*step)).collect();
     let triggers = ends.iter().filter_map(|end| timeline.before(*end).next_back());
-    steps.extend(triggers.filter(|it| timeline[*it].statement.is_deferred_triggers()));
+    steps.extend(triggers.filter(|step| timeline[*step].statement.is_deferred_triggers()));
     steps.extend(ends);
-    Diagnosis { explanation, culprits, steps }
+    Diagnosis { explanation, culprits, steps, cycle, differences }
 }
 
 /// The steps around the pause, and those that use the tables that differ.
 fn unexplained(
     timeline: &Timeline<'_>,
-    harmed: &BTreeSet<String>,
-    is_ignored: &dyn Fn(&Step) -> bool,
+    harmed: &Harmed,
+    baseline: &Baseline<'_>,
 ) -> (Vec<StepIndex>, BTreeSet<StepIndex>) {
-    let paused = timeline.paused();
-    let opener = paused.and_then(|it| timeline.before(it).rfind(|it| !is_ignored(&timeline[*it])));
-    let mut steps: BTreeSet<StepIndex> = opener.into_iter().chain(paused).collect();
-    let is_harmed = |it: &StepIndex| {
-        let statement = &timeline[*it].statement;
-        let has_waited = timeline.run.events.contains(&Event::Waited(*it));
-        let is_related = harmed.is_empty()
-            || !statement.tables.is_disjoint(harmed)
-            || statement.kind == Kind::Call;
-        has_waited || statement.may_change() && is_related && !is_ignored(&timeline[*it])
+    let is_ignored = |step: StepIndex| {
+        let tables = &timeline[step].statement.tables;
+        !tables.is_empty() && tables.iter().all(|table| baseline.ignored.has_word(table))
     };
-    let slots: BTreeSet<Slot> = timeline.all().map(|it| timeline[it].slot).collect();
+    let paused = timeline.paused();
+    let opener = paused.and_then(|paused| timeline.before(paused).rfind(|step| !is_ignored(*step)));
+    let mut steps: BTreeSet<StepIndex> = opener.into_iter().chain(paused).collect();
+    let is_harmed = |step: &StepIndex| {
+        let statement = &timeline[*step].statement;
+        let is_related = harmed.is_empty()
+            || statement.tables.iter().any(|table| harmed.has_table(table))
+            || statement.kind == Kind::Call;
+        timeline.has_waited(*step) || statement.may_change() && is_related && !is_ignored(*step)
+    };
+    let slots: BTreeSet<Slot> = timeline.all().map(|step| timeline[step].slot).collect();
     steps.extend(
         slots.into_iter().flat_map(|slot| timeline.of(slot).filter(is_harmed).take(SHOWN_MAX)),
     );
-    let failed = timeline.all().find(|it| timeline[*it].reply.conflict().is_some());
+    let failed = timeline.all().find(|step| timeline[*step].reply.conflict().is_some());
     let culprits = opener
         .into_iter()
         .chain(failed.or(paused))
-        .filter(|it| timeline[*it].statement.kind != Kind::End);
+        .filter(|step| timeline[*step].statement.kind != Kind::End);
     (culprits.collect(), steps)
 }
 
-fn job_before_commit(timeline: &Timeline<'_>) -> Option<Explanation> {
-    let is_job = |it: &StepIndex| timeline[*it].slot.is_worker() && !timeline[*it].is_poll;
-    timeline.all().filter(is_job).filter(|it| timeline[*it].statement.kind < Kind::Redis).find_map(|job| {
-        let is_uncommitted = |it: &StepIndex| {
-            let step = &timeline[*it];
-            step.slot.is_operation()
-                && step.has_effect()
-                && step.statement.target.as_ref().is_some_and(|it| timeline[job].statement.tables.contains(it))
-                && timeline.time(*it) < timeline.time(job)
-                && timeline.visible_at(*it).is_some_and(|at| at > timeline.time(job))
-        };
-        let write = timeline.all().find(is_uncommitted)?;
-        let is_enqueue = |it: &StepIndex| timeline[*it].statement.kind == Kind::Redis && timeline[*it].statement.may_change();
-        let enqueue = timeline.of(timeline[write].slot).filter(is_enqueue).rfind(|it| timeline.time(*it) < timeline.time(job))?;
-        // The job must be this operation's: the first that a worker began after the enqueue.
-        let is_own = timeline.before(job).filter(is_job).all(|it| timeline.time(it) > timeline.time(enqueue));
-        let cause = format!("{} enqueued the job before its commit, so the worker could not see its write.", timeline.actor(write));
-        let advice = "Enqueue the job after the commit, as with Django's `on_commit`, Rails' `after_commit` or Laravel's `afterCommit`.";
-        is_own.then(|| Explanation::new(Anomaly::JobBeforeCommit, cause, advice).at(&[enqueue, job]).beside([write]))
-    })
-}
-
-/// A guarded write that matched no row, after which the operation reported success.
-fn ignored_row_count(
-    timeline: &Timeline<'_>,
-    baseline: &Baseline<'_>,
-    is_ignored: &dyn Fn(&Step) -> bool,
-) -> Option<Explanation> {
-    let is_void = |it: &StepIndex| {
-        let step = &timeline[*it];
-        let is_same = |other: &Step| other.statement.label() == step.statement.label();
-        let own = baseline.starting_with(step.role()).steps_of(step.role());
-        let mut same = own.filter(|other| is_same(other)).peekable();
-        let usually_writes = same.peek().is_some() && same.all(Step::has_effect);
-        // If it is also void when the operation runs second, the code expects that.
-        let is_expected = baseline
-            .serial
-            .iter()
-            .flat_map(|run| &run.steps)
-            .any(|it| is_same(it) && it.is_void_write());
-        step.is_void_write()
-            && !is_ignored(step)
-            && usually_writes
-            && !is_expected
-            && timeline.run.outcome.succeeded.contains(&step.role())
-            && !timeline.after(*it).any(|later| {
-                timeline[later].statement.target == step.statement.target
-                    && timeline[later].has_effect()
-            })
-    };
-    let void = timeline.all().find(is_void)?;
-    let next = timeline.after(void).find(|it| timeline.is_lasting_work(*it));
-    Some(
-        Explanation::new(
-            Anomaly::UncheckedResult,
-            format!("{}'s write changed no row, because the other one came first, but it went on and succeeded.", timeline.actor(void)),
-            "Check the number of rows that the write changed, and stop or retry if it is 0.",
-        )
-        .at(&[void, next.unwrap_or(void)])
-        .beside(timeline.twin(void)),
-    )
-}
-
-/// An operation reads its own write back, and gets the other one's.
-fn read_back(timeline: &Timeline<'_>, harm: &Harm, baseline: &Baseline<'_>) -> Option<Explanation> {
-    let paused = timeline.paused()?;
-    let is_read = |it: &StepIndex| {
-        timeline[*it].statement.kind == Kind::Read && timeline.time(*it) >= timeline.time(paused)
-    };
-    let read = timeline.of(timeline[paused].slot).find(is_read).filter(|it| *it == paused)?;
-    let reader = &timeline[read].statement;
-    let writes_it = |it: &StepIndex| {
-        timeline[*it].has_effect()
-            && timeline[*it].statement.target.as_ref().is_some_and(|it| reader.tables.contains(it))
-    };
-    let write = timeline.before(read).rfind(writes_it)?;
-    let rival = timeline.twin(write).filter(|it| {
-        timeline.time(write) < timeline.time(*it) && timeline.time(*it) < timeline.time(read)
+/// Both actors create one object of the schema, which has no rows that a dependency could be about.
+fn duplicate_object(timeline: &Timeline<'_>) -> Option<Explanation> {
+    let failed = timeline.all().find(|step| {
+        timeline[*step].statement.facts.verb == Verb::Create && timeline[*step].reply.is_error()
     })?;
-    let twin = timeline.twin(read).filter(|it| timeline[*it].reply == timeline[read].reply)?;
-    let is_total =
-        reader.facts.aggregates.iter().any(|it| matches!(it, Aggregate::Count | Aggregate::Sum));
-    let is_changed =
-        harm.differences.iter().any(|it| matches!(it.kind, DifferenceKind::Changed { .. }));
-    let usual: BTreeSet<String> = baseline
-        .starting_with(Role::A)
-        .steps
-        .iter()
-        .filter(|it| it.statement.label() == reader.label())
-        .map(|it| it.reply.summary(|_| false))
-        .collect();
-    (!is_total && is_changed && usual.len() > 1).then(|| {
-        Explanation::new(
-            Anomaly::ReadBack,
-            format!("{} read the result of its write with a second statement, and got {}'s.", timeline.actor(read), timeline.actor(rival)),
-            "Take the value from the write itself: with `RETURNING`, or in MySQL with `LAST_INSERT_ID()`.",
-        )
-        .at(&[write, read])
-        .beside([rival, twin])
-    })
+    let first = timeline.twin(failed).filter(|twin| !timeline[*twin].reply.is_error())?;
+    let cause = format!(
+        "Both tried to create the same object, and {} came second.",
+        timeline.actor(failed)
+    );
+    let advice = "Take an advisory lock before you check whether it exists, and hold it until the change is committed. `IF NOT EXISTS` alone does not prevent this.";
+    Some(Explanation::new(Anomaly::CheckThenAct, cause, advice).at(&[failed]).beside([first]))
 }
 
 fn expired_lock(timeline: &Timeline<'_>, race: Option<Explanation>) -> Option<Explanation> {
@@ -243,45 +184,14 @@ fn expired_lock(timeline: &Timeline<'_>, race: Option<Explanation>) -> Option<Ex
     )
 }
 
-/// An actor caches what it read or wrote, after another one has changed it.
-fn stale_cache(timeline: &Timeline<'_>) -> Option<Explanation> {
-    let is_set =
-        |it: &StepIndex| timeline[*it].statement.kind == Kind::Redis && timeline[*it].has_effect();
-    timeline.all().filter(is_set).rev().find_map(|set| {
-        let source = timeline.before(set).rfind(|it| !timeline[*it].statement.tables.is_empty())?;
-        let is_newer = |it: &StepIndex| {
-            timeline[*it].has_effect()
-                && timeline[*it].statement.target.as_ref().is_some_and(|it| timeline[source].statement.tables.contains(it))
-                && timeline.visible_at(*it).is_some_and(|at| at > timeline.time(source))
-        };
-        let change = timeline.of_others(set).find(is_newer)?;
-        let shares_key = |it: &StepIndex| timeline[*it].written_keys().any(|key| timeline[set].written_keys().any(|it| it == key));
-        let invalidation = timeline.of(timeline[change].slot).rfind(shares_key).filter(|it| timeline.time(*it) < timeline.time(set))?;
-        let is_early = timeline.visible_at(change).is_some_and(|at| at > timeline.time(invalidation));
-        let (cause, advice) = match is_early {
-            true => (
-                format!("{} invalidated the key before its commit, and {} cached the old value again.", timeline.actor(change), timeline.actor(set)),
-                "Put the row's version into the key. Invalidating after the commit only narrows the window, because a slow reader can still cache the old value.",
-            ),
-            false => (
-                format!("{} cached its older value after {} had changed the row and the key.", timeline.actor(set), timeline.actor(change)),
-                "Hold the row's lock from the SQL statement until the key is set, or put the row's version into the key. Otherwise, only the TTL bounds how long it is stale.",
-            ),
-        };
-        Some(Explanation::new(Anomaly::StaleCache, cause, advice).at(&[source, set]).beside([change, invalidation]))
-    })
-}
-
 /// An operation commits a write, and is refused by a later statement.
-fn partial_commit(timeline: &Timeline<'_>, harmed: &BTreeSet<String>) -> Option<Explanation> {
+fn partial_commit(timeline: &Timeline<'_>, harmed: &Harmed) -> Option<Explanation> {
     let slot = Role::OPERATIONS
         .into_iter()
         .find(|it| !timeline.run.outcome.succeeded.contains(it))?
         .slot();
-    let is_harmful = |it: &StepIndex| {
-        let statement = &timeline[*it].statement;
-        timeline.is_lasting_work(*it)
-            && (statement.kind == Kind::Call || !statement.tables.is_disjoint(harmed))
+    let is_harmful = |step: &StepIndex| {
+        timeline.is_lasting_work(*step) && harmed.is_written_by(&timeline[*step])
     };
     let write = timeline.of(slot).find(is_harmful)?;
     let committed = timeline.visible_at(write)?;
@@ -298,7 +208,7 @@ fn partial_commit(timeline: &Timeline<'_>, harmed: &BTreeSet<String>) -> Option<
     } else if timeline[write].request != timeline[refusal].request {
         return None;
     } else {
-        "Do both writes in one transaction, and roll it back when the operation fails."
+        "If that write may stay after a refusal, accept the finding. Otherwise, do both writes in one transaction, and roll it back when the operation fails."
     };
     let cause = format!(
         "{} failed after an earlier step of it had already taken effect.",

@@ -49,6 +49,14 @@ pub(crate) enum Anomaly {
     UnrecognizedRepeat,
     #[strum(to_string = "Swallowed error")]
     SwallowedError,
+    #[strum(to_string = "Old snapshot")]
+    OldSnapshot,
+    #[strum(to_string = "Read skew")]
+    ReadSkew,
+    #[strum(to_string = "Interleaved writes")]
+    InterleavedWrites,
+    #[strum(to_string = "Handled conflict")]
+    HandledConflict,
 }
 
 /// A fix that the proxies or the testbed can apply without changing the application.

@@ -6,12 +6,10 @@ use crate::app::{
         stale_read::StaleRead,
         timeline::Timeline,
     },
-    judge::baseline::Baseline,
     run::step::{Step, StepIndex},
     statement::{
         parsed::Statement,
-        reply::Reply,
-        sql_facts::{IfLocked, Kind, Lock, Verb},
+        sql_facts::{IfLocked, Kind, Lock},
     },
 };
 
@@ -63,41 +61,12 @@ pub(super) fn ignored_refusal(timeline: &Timeline<'_>) -> Option<Explanation> {
         })
 }
 
-/// A locking read whose row no longer matched, after which the operation did its work.
-pub(super) fn ignored_empty_lock(
+/// `is_after_commit` is whether the read has missed a write that was already committed.
+pub(super) fn explain(
     timeline: &Timeline<'_>,
-    baseline: &Baseline<'_>,
+    stale: StaleRead,
+    is_after_commit: bool,
 ) -> Option<Explanation> {
-    let is_empty = |step: &Step| matches!(step.reply, Reply::Rows { count: 0, .. });
-    timeline.all().find_map(|lock| {
-        let step = &timeline[lock];
-        let is_same = |it: &&Step| it.statement.label() == step.statement.label();
-        let is_unexpected = step.statement.is_locking()
-            && is_empty(step)
-            && step.statement.facts.if_locked != IfLocked::SkipRows
-            && baseline
-                .serial
-                .iter()
-                .flat_map(|it| &it.steps)
-                .filter(is_same)
-                .all(|it| !is_empty(it));
-        let write =
-            timeline.after(lock).find(|it| is_unexpected && timeline.is_lasting_work(*it))?;
-        let cause = format!(
-            "{}'s locking read found no row, because the other one had changed it, but it went on.",
-            timeline.actor(lock)
-        );
-        let advice =
-            "Repeat the check after you lock the row: stop if the locking read returns nothing.";
-        Some(
-            Explanation::new(Anomaly::UncheckedResult, cause, advice)
-                .at(&[lock, write])
-                .beside(timeline.twin(lock)),
-        )
-    })
-}
-
-pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Explanation> {
     let StaleRead { read, write, missed } = stale;
     let is_relevant = |it: &StepIndex| {
         let tables = &timeline[*it].statement.tables;
@@ -111,7 +80,7 @@ pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Expla
     let explanation = locks
         .clone()
         .filter(|it| timeline.time(*it) <= timeline.time(read))
-        .find_map(|lock| held_before(timeline, stale, lock));
+        .find_map(|lock| held_before(timeline, stale, lock, is_after_commit));
     let explanation = explanation.or_else(|| {
         let lock = locks.find(|it| {
             timeline.time(*it) > timeline.time(read) && !is_released_at_once(&timeline[*it])
@@ -152,6 +121,7 @@ fn held_before(
     timeline: &Timeline<'_>,
     StaleRead { read, write, missed }: StaleRead,
     lock: StepIndex,
+    is_after_commit: bool,
 ) -> Option<Explanation> {
     let early =
         |cause: String, advice: &str| Explanation::new(Anomaly::EarlyRelease, cause, advice);
@@ -203,11 +173,10 @@ fn held_before(
             );
         }
     }
-    let was_visible = timeline.visible_at(missed).is_some_and(|at| at < timeline.time(read));
     let snapshot = timeline
         .before(read)
         .find(|it| timeline.share_transaction(*it, read))
-        .filter(|_| was_visible)?;
+        .filter(|_| is_after_commit && lock != read)?;
     Some(
         Explanation::new(
             Anomaly::ReadBeforeLock,
@@ -239,30 +208,4 @@ pub(super) fn note_different_keys(
     };
     explanation.cause += " Each took a lock, but with another key.";
     explanation.beside([own, rival])
-}
-
-/// Both delete the rows of a set and insert their own, and the second `DELETE` misses the new rows.
-pub(super) fn merged_replacements(timeline: &Timeline<'_>) -> Option<Explanation> {
-    let refill = |delete: StepIndex| {
-        timeline.after(delete).find(|it| {
-            let statement = &timeline[*it].statement;
-            statement.is_insert()
-                && statement.target == timeline[delete].statement.target
-                && timeline.is_lasting(*it)
-        })
-    };
-    timeline.all().rev().find_map(|delete| {
-        let statement = &timeline[delete].statement;
-        let is_void = statement.facts.verb == Verb::Delete && timeline[delete].reply.is_empty();
-        let twin = timeline.twin(delete).filter(|it| {
-            is_void && timeline[*it].statement.clauses.filter_values == statement.clauses.filter_values
-        })?;
-        let inserts = [refill(delete)?, refill(twin)?];
-        let explanation = Explanation::new(
-            Anomaly::WriteSkew,
-            format!("{}'s `DELETE` did not see the rows that {} inserted, so both sets remain.", timeline.actor(delete), timeline.actor(twin)),
-            "Lock the parent row with `FOR UPDATE` before the `DELETE`, in one transaction with the inserts.",
-        );
-        Some(explanation.at(&[delete, inserts[0]]).beside([twin, inserts[1]]))
-    })
 }

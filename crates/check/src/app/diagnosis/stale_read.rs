@@ -1,26 +1,29 @@
-//! Finds the read whose outdated result decided a write, and names that anomaly.
+//! Names the anomaly of a cycle that begins with a stale read, and chooses the advice.
 
 use std::collections::BTreeSet;
 
 use crate::app::{
     diagnosis::{
+        cycle::Conflicting,
         explanation::{Anomaly, Candidate, Explanation},
+        graph::{Cycle, DependencyKind},
+        locks,
+        overlap::{self, Overlap},
         timeline::Timeline,
     },
-    judge::baseline::Baseline,
-    run::{
-        ids::Slot,
-        step::{Step, StepIndex},
-    },
+    run::step::{Step, StepIndex},
     statement::{
-        parsed::Statement,
+        dialect::Dialect,
         reply::{Conflict, Reply},
-        sql_facts::{Aggregate, Interior, Kind, Verb},
+        sql_facts::{Aggregate, Kind, Verb},
+        sql_tokenizer::Assignment,
     },
-    testbed::database::table,
 };
 
 const SERIALIZABLE: &str = "run the transaction at `SERIALIZABLE`, and retry it when it fails";
+
+/// The most further reads that are shown, and tried with `FOR UPDATE`.
+const READS_MAX: usize = 3;
 
 #[derive(Debug, Clone, Copy)]
 pub(super) struct StaleRead {
@@ -31,228 +34,200 @@ pub(super) struct StaleRead {
     pub missed: StepIndex,
 }
 
-/// The best candidate. `harmed` has the tables that differ.
-pub(super) fn find(
-    timeline: &Timeline<'_>,
-    harmed: &BTreeSet<String>,
-    baseline: &Baseline<'_>,
-    is_ignored: &dyn Fn(&Step) -> bool,
-) -> Option<StaleRead> {
-    let paused = timeline.paused();
-    let candidates = timeline.all().filter(|it| !is_ignored(&timeline[*it])).filter_map(|read| {
-        let step = &timeline[read];
-        let footprint = &step.statement.footprint;
-        let is_hidden = step.statement.interior == Interior::HiddenCheck
-            || step.statement.interior == Interior::CheckedWrite;
-        if footprint.reads.is_empty() && !is_hidden
-            || step.statement.kind == Kind::Write && !is_hidden && !step.statement.facts.has_select
-        {
-            return None;
-        }
-        let is_stale = staleness(timeline, read, baseline);
-        let rivals = timeline.of_others(read).filter(|it| {
-            let writes = &timeline[*it].statement.footprint.writes;
-            let is_unseen = timeline.visible_at(*it).is_some_and(|at| {
-                at > timeline.time(read) || step.transaction.is_some() && is_stale == Some(true)
-            });
-            let is_twin = is_hidden && timeline[*it].statement.label() == step.statement.label();
-            timeline[*it].has_effect()
-                && (is_twin || is_unseen && footprint.reads.shares_resource(writes))
-        });
-        let shares_key =
-            |it: &StepIndex| footprint.reads.shares_key(&timeline[*it].statement.footprint.writes);
-        // The other actor has run the same code, and made the same decision.
-        let is_mirrored =
-            |it: &StepIndex| timeline.twin(*it).is_some_and(|it| timeline[it].slot == step.slot);
-        let missed = rivals
-            .clone()
-            .find(|it| is_mirrored(it) && (shares_key(it) || step.slot.is_worker()))
-            .or_else(|| rivals.clone().find(shares_key))
-            .or(rivals.clone().next().filter(|_| is_stale == Some(true) || is_hidden))?;
-        let write = decided_write(timeline, read, harmed).or(is_hidden.then_some(read))?;
-        let is_harmed = !step.statement.tables.is_disjoint(harmed);
-        let is_paused = paused.is_some_and(|it| {
-            timeline[it].slot == step.slot && timeline.time(read) <= timeline.time(it)
-        });
-        let is_later = timeline.time(missed) < timeline.time(write);
-        let is_stored = stores_total(step, &timeline[write]);
-        let score = (
-            is_stale == Some(true),
-            is_stored,
-            is_harmed,
-            is_later,
-            is_paused,
-            timeline.time(read),
-        );
-        (is_stale != Some(false)).then_some((score, StaleRead { read, write, missed }))
-    });
-    candidates.max_by_key(|(score, _)| *score).map(|(_, it)| it)
-}
-
-fn is_aggregate(statement: &Statement) -> bool {
-    !statement.facts.aggregates.is_empty()
-}
-
-/// Whether an `UPDATE` stores the very total that a read has computed.
-fn stores_total(read: &Step, write: &Step) -> bool {
-    let Reply::Rows { first, .. } = &read.reply else { return false };
-    let clauses = &write.statement.clauses;
-    is_aggregate(&read.statement)
-        && clauses.assignments.iter().any(|it| !it.is_relative)
-        && clauses.values.iter().any(|it| first.contains(it) && !clauses.filter_values.contains(it))
-}
-
-/// Whether the read gets another result when its operation runs second. `None` if that is unknown.
-fn staleness(timeline: &Timeline<'_>, read: StepIndex, baseline: &Baseline<'_>) -> Option<bool> {
-    let step = &timeline[read];
-    let label = step.statement.label();
-    let occurrence =
-        timeline.before(read).filter(|it| timeline[*it].statement.label() == label).count();
-    let second = step.slot.is_operation().then(|| baseline.starting_with(step.role().other()))?;
-    let same =
-        second.steps_of(step.role()).filter(|it| it.statement.label() == label).nth(occurrence)?;
-    // The rest of a long value, or of many rows, may differ unseen.
-    let is_whole = match &step.reply {
-        Reply::Rows { first, count, .. } => *count <= 1 && !first.iter().any(|it| it.contains('…')),
-        _ => step.statement.kind == Kind::Redis,
+pub(super) fn explain(conflicting: Conflicting<'_>) -> Option<Explanation> {
+    let Conflicting { timeline, graph, cycle, .. } = conflicting;
+    let read = cycle.out.from;
+    let is_hidden = overlap::has_hidden_check(&timeline[read]);
+    let write = decided_write(conflicting).filter(|_| !is_hidden).unwrap_or(read);
+    let stale = StaleRead { read, write, missed: cycle.out.to };
+    let explanation = match locks::explain(timeline, stale, graph.is_after_commit(&cycle.out)) {
+        Some(explanation) => explanation,
+        None if is_hidden => one_statement(timeline, stale).at(&[read]),
+        None => locks::note_different_keys(
+            timeline,
+            stale,
+            without_lock(conflicting, stale)?.at(&[read, write]),
+        ),
     };
-    (same.reply != step.reply || is_whole).then(|| same.reply != step.reply)
+    let twins = [read, write].into_iter().filter_map(|step| timeline.twin(step));
+    let other_reads: Vec<StepIndex> =
+        graph.stale_reads(cycle.out, write).into_iter().take(READS_MAX).collect();
+    let culprits: BTreeSet<StepIndex> =
+        explanation.culprits.iter().chain(&other_reads).copied().collect();
+    Some(explanation.at(&Vec::from_iter(culprits)).beside(twins))
 }
 
-/// The later write that best explains the harm.
+/// The victim's later write that best explains the harm.
 fn decided_write(
-    timeline: &Timeline<'_>,
-    read: StepIndex,
-    harmed: &BTreeSet<String>,
+    Conflicting { timeline, harmed, cycle: Cycle { out, back }, .. }: Conflicting<'_>,
 ) -> Option<StepIndex> {
-    let step = &timeline[read].statement;
-    let writes = timeline.after(read).filter(|it| {
-        let write = &timeline[*it].statement;
-        write.may_change()
-            && (write.kind != Kind::Redis
-                || write.footprint.writes.shares_key(&step.footprint.reads)
-                || harmed.is_empty())
-    });
-    writes.min_by_key(|it| {
-        let write = &timeline[*it].statement;
-        let is_harmed = write.target.as_ref().is_some_and(|it| harmed.contains(it));
-        let is_same = write.footprint.writes.shares_key(&step.footprint.reads);
-        let is_call = write.call_name().is_some_and(|name| harmed.contains(&table::word(name)));
-        (!is_call, !is_same, !is_harmed, timeline.time(*it))
+    let is_candidate = |write: &StepIndex| {
+        let statement = &timeline[*write].statement;
+        let is_own_key = statement.kind != Kind::Redis || *write == back.to || harmed.is_empty();
+        (timeline[*write].has_effect() || *write == back.to && statement.may_change()) && is_own_key
+    };
+    timeline.after(out.from).filter(is_candidate).min_by_key(|write| {
+        let is_harmful = harmed.is_written_by(&timeline[*write]);
+        let is_call = timeline[*write].statement.kind == Kind::Call;
+        (!(is_harmful && is_call), *write != back.to, !is_harmful, timeline.time(*write))
     })
 }
 
-pub(super) fn explain(timeline: &Timeline<'_>, stale: StaleRead) -> Option<Explanation> {
+fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explanation> {
+    let Conflicting { timeline, graph, cycle: Cycle { out, back }, .. } = conflicting;
     let StaleRead { read, write, missed } = stale;
-    let [reader, writer, rival] = [read, write, missed].map(|it| &timeline[it].statement);
-    let actor = timeline.actor(read);
-    let other = timeline.actor(missed);
-    let is_aggregate = is_aggregate(reader);
-    let is_transaction = timeline.share_transaction(read, write);
-    let serializable = is_transaction.then_some(Candidate::Serializable);
-    let is_insert = |it: StepIndex| timeline[it].statement.is_insert();
-    let overwrites = writer.clauses.assignments.iter().any(|it| !it.is_relative);
-    let is_same_table = writer.target.as_ref().is_some_and(|it| reader.tables.contains(it));
-    let explanation = if reader.kind == Kind::Redis {
-        (writer.kind == Kind::Redis).then(|| redis_update(actor, other))?
+    let [reader, writer, rival_write] = [read, write, missed].map(|step| &timeline[step].statement);
+    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
+    let table = rival_write.target.as_deref().unwrap_or("the data");
+    let is_aggregate = !reader.facts.aggregates.is_empty();
+    let overwrites = back.kind == DependencyKind::WriteWrite
+        && overwrites(&timeline[back.from], &timeline[back.to]);
+    let explanation = if reader.facts.verb == Verb::Delete && rival_write.is_insert() {
+        Explanation::new(
+            Anomaly::WriteSkew,
+            format!("{victim}'s `DELETE` did not see the rows that {rival} inserted."),
+            "Lock the parent row with `FOR UPDATE` before the `DELETE`, in one transaction with the inserts.",
+        )
+    } else if graph.is_after_commit(&out) {
+        after_commit(timeline, stale)
+    } else if back.kind == DependencyKind::WriteRead && overlap::is_read(&timeline[back.to]) {
+        let advice = "Commit the writes in one transaction, and read both values in one statement, or in one transaction at `REPEATABLE READ`.";
+        Explanation::new(
+            Anomaly::ReadSkew,
+            format!(
+                "One of {victim}'s reads saw a write of {rival}, and another one missed a write of {rival}."
+            ),
+            advice,
+        )
     } else if read == write {
-        one_statement(timeline, read)
-    } else if is_aggregate && overwrites && !is_same_table && is_insert(missed) {
-        let table = writer.target.as_deref()?;
+        return None;
+    } else if reader.kind == Kind::Redis {
+        let advice = "Read and write the key in one command, such as `INCR`, `GETDEL` or `SET key token NX PX ttl`, or in a Lua script.";
+        Explanation::new(
+            Anomaly::CheckThenAct,
+            format!(
+                "{victim} had read the key before {rival} changed it, and acted on the old value."
+            ),
+            advice,
+        )
+    } else if overwrites && writer.is_insert() {
+        let advice = "Compute the new value inside the upsert, from the stored column. `FOR UPDATE` cannot lock a row that does not exist.";
         Explanation::new(
             Anomaly::LostUpdate,
-            format!("{actor} stored a total that it had computed before {other}'s row existed."),
             format!(
-                "Change the total relative to its stored value, as in `SET n = n + 1`. Or lock the row of \
-                 {table} with `FOR UPDATE` first, and compute and store the total in that transaction."
+                "{victim} had read {table} before {rival} changed it, and then overwrote {rival}'s write."
             ),
+            advice,
         )
-    } else if is_aggregate && reader.facts.aggregates.contains(&Aggregate::Max) && is_insert(write)
+    } else if overwrites
+        && rival_write.is_insert()
+        && writer.target != rival_write.target
+        && conflicting.harmed.is_written_by(&timeline[write])
     {
+        let advice = format!(
+            "Change the total relative to its stored value, as in `SET n = n + 1`. Or lock the row of {} with `FOR UPDATE` first, and compute and store the total in that transaction.",
+            writer.target.as_deref()?
+        );
         Explanation::new(
-            Anomaly::WriteSkew,
-            "Both read the same maximum, and derived their new value from it.",
-            "Take the value from a sequence, or from a counter row that one `UPDATE` increments.",
+            Anomaly::LostUpdate,
+            format!(
+                "{victim} had read {table} before {rival} changed it, and then overwrote {rival}'s write."
+            ),
+            advice,
         )
-    } else if timeline[read].reply.is_empty() && !is_aggregate && is_insert(missed) {
-        missing_row(timeline, stale)
-    } else if is_aggregate || is_insert(missed) || is_other_row(timeline, stale) {
-        let scope = if is_transaction {
-            "Before the check"
-        } else {
-            "In one transaction with the check and the write"
-        };
-        Explanation::new(
-            Anomaly::WriteSkew,
-            format!("{actor}'s check covered a row that {other} wrote, but each wrote another row, so neither waited."),
-            format!("{scope}, lock one row that both need with `FOR UPDATE`, such as the parent row. Or {SERIALIZABLE}."),
-        )
-        .trying(serializable)
-    } else if reader.is_locking()
-        || reader.tables.is_disjoint(&rival.tables)
-        || matches!(timeline[read].reply, Reply::Rows { count: 0, .. })
+    } else if rival_write.is_insert() && !is_aggregate && timeline[read].reply.is_empty() {
+        missing_row(conflicting, stale)
+    } else if back.kind == DependencyKind::ReadWrite
+        && overlap::of_writes(&timeline[missed], &timeline[back.to]) == Overlap::None
     {
-        return None;
+        write_skew(timeline, stale)
     } else {
-        let is_lost = is_same_table
-            && overwrites
-            && writer.clauses.assignments.iter().any(|own| {
-                !own.is_relative
-                    && rival.clauses.assignments.iter().any(|it| it.column == own.column)
-            });
-        one_row(timeline, stale, is_lost)
+        one_row(conflicting, stale, overwrites)
     };
-    let twins = [read, write].into_iter().filter_map(|it| timeline.twin(it));
-    Some(explanation.at(&[read, write]).beside(twins).beside([missed]))
+    Some(explanation)
 }
 
-/// Whether the two actors updated different rows of one table.
-fn is_other_row(timeline: &Timeline<'_>, StaleRead { read, write, missed }: StaleRead) -> bool {
-    let [own, rival] = [write, missed].map(|it| &timeline[it].statement);
-    own.target == rival.target
-        && own.clauses.filter_values != rival.clauses.filter_values
-        && (own.label() == rival.label()
-            || matches!(timeline[read].reply, Reply::Rows { count: 2.., .. }))
+/// Whether `later` stores a value of its client in a column that `earlier` has set.
+fn overwrites(earlier: &Step, later: &Step) -> bool {
+    let is_shared =
+        |column: &str| earlier.statement.is_insert() || earlier.statement.clauses.assigns(column);
+    later.statement.clauses.assignments.iter().any(|it| !it.is_relative && is_shared(&it.column))
 }
 
-fn redis_update(actor: Slot, other: Slot) -> Explanation {
-    Explanation::new(
-        Anomaly::CheckThenAct,
-        format!("{other} changed the key between {actor}'s read and {actor}'s write."),
-        "Read and write the key in one command, such as `INCR`, `GETDEL` or `SET key token NX PX ttl`, or in a Lua script.",
-    )
-}
-
-fn one_statement(timeline: &Timeline<'_>, step: StepIndex) -> Explanation {
-    let statement = &timeline[step].statement;
-    if statement.facts.verb == Verb::Create {
+fn after_commit(timeline: &Timeline<'_>, StaleRead { read, missed, .. }: StaleRead) -> Explanation {
+    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
+    if timeline.has_waited(read) {
         return Explanation::new(
-            Anomaly::CheckThenAct,
-            "Both found that the object did not exist, and both created it.",
-            "Take an advisory lock before that check, and hold it until the change is committed. `IF NOT EXISTS` alone does not prevent this.",
+            Anomaly::WriteSkew,
+            format!(
+                "{victim}'s read waited for a lock, but did not see the row that {rival} inserted meanwhile. `FOR UPDATE` locks only rows that exist."
+            ),
+            "Lock one row that both need, such as the parent row, and read with the next statement. For a number, use a sequence, or a counter row that one `UPDATE` increments.",
         );
     }
+    let first = timeline.before(read).find(|earlier| timeline.share_transaction(*earlier, read));
+    Explanation::new(
+        Anomaly::OldSnapshot,
+        format!("{victim} read after {rival}'s commit, but from a snapshot that its transaction had taken before."),
+        "Run this transaction at `READ COMMITTED`, where each statement sees the latest commits. In MySQL, `FOR UPDATE` on that read does so too.",
+    ).beside(first).trying([Candidate::ForUpdate(timeline[read].statement.label())])
+}
+
+fn write_skew(
+    timeline: &Timeline<'_>,
+    StaleRead { read, write, missed }: StaleRead,
+) -> Explanation {
+    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
+    let cause = format!(
+        "{victim}'s read missed {rival}'s write, and {rival}'s read missed {victim}'s. They wrote different rows."
+    );
+    if timeline[read].statement.facts.aggregates.contains(&Aggregate::Max)
+        && timeline[write].statement.is_insert()
+    {
+        return Explanation::new(
+            Anomaly::WriteSkew,
+            cause,
+            "Take the value from a sequence, or from a counter row that one `UPDATE` increments.",
+        );
+    }
+    let is_transaction = timeline.share_transaction(read, write);
+    let scope = if is_transaction {
+        "Before the check"
+    } else {
+        "In one transaction with the check and the write"
+    };
+    let advice = format!(
+        "{scope}, lock one row that both need with `FOR UPDATE`, such as the parent row. Or {SERIALIZABLE}."
+    );
+    Explanation::new(Anomaly::WriteSkew, cause, advice)
+        .trying(is_transaction.then_some(Candidate::Serializable))
+}
+
+fn one_statement(
+    timeline: &Timeline<'_>,
+    StaleRead { read, missed, .. }: StaleRead,
+) -> Explanation {
+    let statement = &timeline[read].statement;
+    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
     let advice = if statement.is_insert() && statement.facts.has_not_exists {
         format!("Add a unique or an exclusion constraint for the condition. Or {SERIALIZABLE}.")
     } else {
         format!("Make the check lock a row that both need, with `FOR UPDATE`. Or {SERIALIZABLE}.")
     };
-    Explanation::new(
-        Anomaly::WriteSkew,
-        "This one statement checks and then writes, and both copies checked before either committed.",
-        advice,
-    )
-    .trying([Candidate::Serializable])
+    let cause = format!(
+        "{victim}'s statement makes a check of its own, and began before {rival}'s write was committed."
+    );
+    Explanation::new(Anomaly::WriteSkew, cause, advice).trying([Candidate::Serializable])
 }
 
 fn missing_row(
-    timeline: &Timeline<'_>,
+    Conflicting { timeline, baseline, .. }: Conflicting<'_>,
     StaleRead { read, write, missed }: StaleRead,
 ) -> Explanation {
-    let [reader, writer] = [read, write].map(|it| &timeline[it].statement);
+    let [reader, writer] = [read, write].map(|step| &timeline[step].statement);
     let table = timeline[missed].statement.target.clone().unwrap_or_default();
     let mut cause = format!(
-        "{} found no row in {table}, and {} inserted one before that was acted on.",
+        "{} found no row in {table}, and acted on that, although {} inserted one.",
         timeline.actor(read),
         timeline.actor(missed)
     );
@@ -264,74 +239,87 @@ fn missing_row(
     columns.dedup();
     let serializable = timeline.share_transaction(read, write).then_some(Candidate::Serializable);
     if timeline[write].reply.conflict() == Some(Conflict::Constraint) {
-        return explanation(
-            "Keep the constraint, and handle its conflict: insert with `ON CONFLICT DO NOTHING` (MySQL: `ON \
-             DUPLICATE KEY UPDATE id = id`), and then read the row again. In PostgreSQL, the error would abort \
-             the transaction."
-                .to_owned(),
-        );
+        let method = match baseline.cast.project.db {
+            Dialect::Postgres => {
+                "insert with `ON CONFLICT DO NOTHING`, and then read the row again. The error itself would abort an open transaction."
+            }
+            Dialect::Mysql => {
+                "insert with `ON DUPLICATE KEY UPDATE id = id`, and then read the row again with `FOR UPDATE`. At `REPEATABLE READ`, a plain read would still find no row."
+            }
+        };
+        return explanation(format!("Keep the constraint, and handle its conflict: {method}"));
     }
     if writer.kind == Kind::Call {
         return explanation(format!(
             "Insert the row into {table} before the call, under a unique constraint, and make the call only if that succeeded."
         ));
     }
-    if !writer.clauses.assignments.is_empty() && writer.is_insert() {
-        return Explanation::new(
-            Anomaly::LostUpdate,
-            "Both found no row, so the second upsert overwrote the first with a value from that read.",
-            "Compute the new value inside the upsert, from the stored column. `FOR UPDATE` cannot lock a row that does not exist.",
-        );
-    }
     if columns.is_empty() || reader.clauses.has_other_filter || reader.tables.len() > 1 {
-        return explanation(format!(
-            "Lock a parent row with `FOR UPDATE` before the check, in one transaction with the insert. Or add a \
-             constraint that rejects the second row. Or {SERIALIZABLE}."
-        ))
-        .trying(serializable);
+        return explanation(format!("Lock a parent row with `FOR UPDATE` before the check, in one transaction with the insert. Or add a constraint that rejects the second row. Or {SERIALIZABLE}.")).trying(serializable);
     }
-    explanation(format!(
-        "If only one such row may exist, add a unique constraint on {table} ({}), and handle its violation.",
-        columns.join(", ")
-    ))
-    .trying([Candidate::UniqueIndex { table, columns }])
-    .trying(serializable)
+    explanation(format!("If only one such row may exist, add a unique constraint on {table} ({}), and handle its violation.", columns.join(", "))).trying([Candidate::UniqueIndex { table, columns }]).trying(serializable)
 }
 
 fn one_row(
-    timeline: &Timeline<'_>,
+    Conflicting { timeline, graph, harmed, cycle: Cycle { out, back }, .. }: Conflicting<'_>,
     StaleRead { read, write, missed }: StaleRead,
-    is_lost: bool,
+    overwrites: bool,
 ) -> Explanation {
-    let actor = timeline.actor(read);
-    let other = timeline.actor(missed);
-    let [reader, writer] = [read, write].map(|it| &timeline[it].statement);
-    let last = timeline
-        .twin(missed)
-        .filter(|it| timeline[*it].slot == timeline[read].slot)
-        .unwrap_or(write);
+    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
+    let reader = &timeline[read].statement;
+    let table = timeline[missed].statement.target.as_deref().unwrap_or("the data");
+    let last =
+        [write, back.to].into_iter().max_by_key(|step| timeline.time(*step)).unwrap_or(write);
     let is_transaction = timeline.share_transaction(read, last);
-    let mut advice = match is_transaction {
-        true => "Read the row with `FOR UPDATE`.",
-        false => "Read the row with `FOR UPDATE`, in one transaction with the write.",
+    let other_reads: Vec<StepIndex> =
+        graph.stale_reads(out, write).into_iter().take(READS_MAX).collect();
+    let is_lockable = reader.facts.aggregates.is_empty() && !timeline[missed].statement.is_insert();
+    let mut advice = match (is_lockable, other_reads.iter().any(|other| *other != read)) {
+        (false, _) => "Before that read, lock a row that both need with `FOR UPDATE`",
+        (true, true) => "Lock the row with `FOR UPDATE` at its first read",
+        (true, false) => "Read the row with `FOR UPDATE`",
     }
     .to_owned();
-    if writer.kind == Kind::Call {
+    advice += if is_transaction { "." } else { ", in one transaction with the write." };
+    if timeline[write].statement.kind == Kind::Call {
         advice += " If the service accepts an idempotency key, also send one that is the same for both, such as the row's id.";
     }
-    let explanation = match is_lost {
-        true => Explanation::new(
+    let returns_it = |assignment: &Assignment| matches!(&timeline[read].reply, Reply::Rows { columns, .. } if columns.is_empty() || columns.iter().any(|name| name.to_lowercase().ends_with(&assignment.column)));
+    let is_lost = overwrites
+        && timeline[missed].statement.target == timeline[back.to].statement.target
+        && (harmed.is_written_by(&timeline[back.to])
+            || write == back.to
+                && timeline[write].statement.clauses.assignments.iter().any(returns_it));
+    let explanation = if is_lost {
+        Explanation::new(
             Anomaly::LostUpdate,
-            format!("{actor} overwrote {other}'s change, based on a read from before it."),
+            format!(
+                "{victim} had read {table} before {rival} changed it, and then overwrote {rival}'s write."
+            ),
             advice,
-        ),
-        false => Explanation::new(
+        )
+    } else {
+        Explanation::new(
             Anomaly::CheckThenAct,
-            format!("{actor} acted on a row that {other} changed after {actor} had read it."),
+            format!(
+                "{victim} had read {table} before {rival} changed it, and acted on the old value."
+            ),
             advice,
-        ),
+        )
     };
-    let for_update = (reader.kind == Kind::Read).then(|| Candidate::ForUpdate(reader.label()));
+    let mut reads = Vec::from_iter(
+        other_reads
+            .into_iter()
+            .chain([read])
+            .filter(|step| {
+                is_lockable
+                    && timeline[*step].statement.kind == Kind::Read
+                    && timeline.share_transaction(*step, last)
+            })
+            .map(|step| timeline[step].statement.label()),
+    );
+    reads.dedup();
     explanation
-        .trying(for_update.into_iter().chain([Candidate::Serializable]).filter(|_| is_transaction))
+        .trying(reads.into_iter().map(Candidate::ForUpdate))
+        .trying(is_transaction.then_some(Candidate::Serializable))
 }

@@ -105,12 +105,27 @@ impl<'a> Timeline<'a> {
         self.is_lasting(step) && self[step].statement.kind != Kind::Redis
     }
 
+    /// How often its actor had sent the same statement before.
+    pub(super) fn occurrence(&self, step: StepIndex) -> usize {
+        let label = self[step].statement.label();
+        self.before(step).filter(|earlier| self[*earlier].statement.label() == label).count()
+    }
+
     /// The same statement, as another actor sent it.
     pub(super) fn twin(&self, step: StepIndex) -> Option<StepIndex> {
         let label = self[step].statement.label();
-        let occurrence =
-            self.before(step).filter(|it| self[*it].statement.label() == label).count();
-        self.of_others(step).filter(|it| self[*it].statement.label() == label).nth(occurrence)
+        self.of_others(step)
+            .filter(|other| self[*other].statement.label() == label)
+            .nth(self.occurrence(step))
+    }
+
+    pub(super) fn has_waited(&self, step: StepIndex) -> bool {
+        self.run.events.contains(&Event::Waited(step))
+    }
+
+    /// Whether the step's actor is an operation that failed.
+    pub(super) fn has_failed(&self, step: StepIndex) -> bool {
+        self[step].slot.is_operation() && !self.run.outcome.succeeded.contains(&self[step].role())
     }
 
     /// The step before which the first pause came.

@@ -85,11 +85,24 @@ pub(crate) struct Clauses {
     pub filter_values: Vec<String>,
     /// The columns that must equal a value.
     pub equalities: Vec<String>,
+    /// The value for each of them.
+    pub equal_values: Vec<String>,
     /// Whether there is another kind of condition, such as a range.
     pub has_other_filter: bool,
     pub has_range: bool,
     /// The `SET` list of an update or an upsert.
     pub assignments: Vec<Assignment>,
+}
+
+impl Clauses {
+    /// Each column that must equal a value, with that value.
+    pub(crate) fn conditions(&self) -> impl Iterator<Item = (&String, &String)> + Clone {
+        self.equalities.iter().zip(&self.equal_values)
+    }
+
+    pub(crate) fn assigns(&self, column: &str) -> bool {
+        self.assignments.iter().any(|assignment| assignment.column == column)
+    }
 }
 
 /// One or more statements, without comments.
@@ -170,8 +183,8 @@ impl<'a> Sql<'a> {
         let filter = after(tokens, "where");
         let filter = until(filter, &["order", "limit", "group", "fetch", "returning", "for"]);
         let is_equality = |it: &&[Token<'_>]| it[1].is("=") && it[2].value(parameters).is_some();
-        let equalities = filter.windows(3).filter(is_equality).map(|it| it[0]);
-        let equalities = equalities.filter(|column| column.kind == TokenKind::Word);
+        let equalities =
+            filter.windows(3).filter(is_equality).filter(|it| it[0].kind == TokenKind::Word);
         let others = ["<", ">", "!", "&", "(", "between", "like", "ilike", "in", "is", "not", "or"];
         let is_grouping = |(index, token): &(usize, &Token<'_>)| {
             token.is("(")
@@ -179,8 +192,10 @@ impl<'a> Sql<'a> {
         };
         let conjunctions = filter.iter().filter(|token| token.is("and")).count();
         let mut operators = filter.iter().enumerate().filter(|it| !is_grouping(it));
-        let equalities: Vec<String> =
-            equalities.take(TERMS_MAX).map(|it| it.text.to_lowercase()).collect();
+        let (equalities, equal_values): (Vec<String>, Vec<String>) = equalities
+            .take(TERMS_MAX)
+            .filter_map(|it| Some((it[0].text.to_lowercase(), it[2].value(parameters)?)))
+            .unzip();
         Clauses {
             values: values(tokens),
             filter_values: values(filter),
@@ -190,6 +205,7 @@ impl<'a> Sql<'a> {
             has_other_filter: operators.any(|(_, it)| others.iter().any(|other| it.is(other)))
                 || !filter.is_empty() && equalities.len() <= conjunctions,
             equalities,
+            equal_values,
             assignments: assignments(tokens),
         }
     }
