@@ -471,7 +471,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[18113354, [&83 {file: advice.py, line: 64, function: different_keys, is_package: false}, &82 {file: advice.py, line: 81, function: null, is_package: false}]], [3556588673, [&84 {file: advice.py, line: 65, function: different_keys, is_package: false}, *82]]]
+          traces: [[{actor: A, label: 18113354, occurrence: 0}, [&83 {file: advice.py, line: 64, function: different_keys, is_package: false}, &82 {file: advice.py, line: 81, function: null, is_package: false}]], [{actor: A, label: 3556588673, occurrence: 0}, [&84 {file: advice.py, line: 65, function: different_keys, is_package: false}, *82]]]
           naming_table: [[18113354, *83], [3556588673, *84]]
         fix: {Tried: [{ForUpdate: 18113354}, {Verified: {schedules: 6, errors: []}}]}
   unchecked: []

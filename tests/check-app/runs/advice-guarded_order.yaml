@@ -374,6 +374,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[deadlock, 3, {window_end: UPDATE posts SET likes = likes - 1 WHERE id = 4 AND likes >= 1, sources: {was_tried: true, traces: [[1448264193, [&60 {file: advice.py, line: 58, function: guarded_order, is_package: false}, {file: advice.py, line: 81, function: null, is_package: false}]]], naming_table: [&61 [1448264193, *60], *61]}, fix: Untried}]]
+    follow_ups: [[deadlock, 3, {window_end: UPDATE posts SET likes = likes - 1 WHERE id = 4 AND likes >= 1, sources: {was_tried: true, traces: [[{actor: A, label: 1448264193, occurrence: 0}, [&60 {file: advice.py, line: 58, function: guarded_order, is_package: false}, {file: advice.py, line: 81, function: null, is_package: false}]]], naming_table: [&61 [1448264193, *60], *61]}, fix: Untried}]]
   unchecked: []
   aborted: null

@@ -409,7 +409,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[18113354, [&61 {file: advice.py, line: 72, function: missing_retry, is_package: false}, &60 {file: advice.py, line: 81, function: null, is_package: false}]], [3556588673, [&62 {file: advice.py, line: 73, function: missing_retry, is_package: false}, *60]]]
+          traces: [[{actor: A, label: 18113354, occurrence: 0}, [&61 {file: advice.py, line: 72, function: missing_retry, is_package: false}, &60 {file: advice.py, line: 81, function: null, is_package: false}]], [{actor: A, label: 3556588673, occurrence: 0}, [&62 {file: advice.py, line: 73, function: missing_retry, is_package: false}, *60]]]
           naming_table: [[18113354, *61], [3556588673, *62]]
         fix: Untried
   unchecked: []

@@ -287,7 +287,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[857848571, [&45 {file: advice.py, line: 49, function: replace_set, is_package: false}, &44 {file: advice.py, line: 81, function: null, is_package: false}]], [1408625534, [&46 {file: advice.py, line: 50, function: replace_set, is_package: false}, *44]]]
+          traces: [[{actor: A, label: 857848571, occurrence: 0}, [&45 {file: advice.py, line: 49, function: replace_set, is_package: false}, &44 {file: advice.py, line: 81, function: null, is_package: false}]], [{actor: A, label: 1408625534, occurrence: 0}, [&46 {file: advice.py, line: 50, function: replace_set, is_package: false}, *44]]]
           naming_table: [[857848571, *45], [1408625534, *46]]
         fix: Untried
   unchecked: []

@@ -856,7 +856,7 @@ Checked:
       - window_end: UPDATE counters SET n = 1050 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[84547509, [&161 {file: node/payments.js, line: 33, function: 'Worker.payBonus [as processFn]', is_package: false}]], [1487150052, [&160 {file: node/payments.js, line: 32, function: 'Worker.payBonus [as processFn]', is_package: false}]]]
+          traces: [[{actor: Worker, label: 84547509, occurrence: 0}, [&161 {file: node/payments.js, line: 33, function: 'Worker.payBonus [as processFn]', is_package: false}]], [{actor: Worker, label: 1487150052, occurrence: 0}, [&160 {file: node/payments.js, line: 32, function: 'Worker.payBonus [as processFn]', is_package: false}]]]
           naming_table: [[1487150052, *160], [84547509, *161]]
         fix: Untried
   unchecked: []

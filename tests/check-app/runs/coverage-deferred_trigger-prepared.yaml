@@ -487,6 +487,6 @@ Checked:
             expired_keys: []
             delay_queues: []
             has_unread_keys: false
-    follow_ups: [[race, 2, {window_end: COMMIT (implicit), sources: {was_tried: true, traces: [[2608788751, [&85 {file: server.py, line: 76, function: seat, is_package: false}, {file: server.py, line: 109, function: do_POST, is_package: false}]]], naming_table: [[2608788751, *85]]}, fix: {Tried: [Serializable, {Verified: {schedules: 4, errors: [Serialization]}}]}}]]
+    follow_ups: [[race, 2, {window_end: COMMIT (implicit), sources: {was_tried: true, traces: [[{actor: A, label: 2608788751, occurrence: 0}, [&85 {file: server.py, line: 76, function: seat, is_package: false}, {file: server.py, line: 109, function: do_POST, is_package: false}]]], naming_table: [[2608788751, *85]]}, fix: {Tried: [Serializable, {Verified: {schedules: 4, errors: [Serialization]}}]}}]]
   unchecked: []
   aborted: null

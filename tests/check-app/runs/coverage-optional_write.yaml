@@ -603,6 +603,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[partial-loss, 9, {window_end: null, sources: {was_tried: true, traces: [[3729002321, [&83 {file: server.py, line: 40, function: hook_with_optional_write, is_package: false}]]], naming_table: [[3729002321, *83]]}, fix: Untried}]]
+    follow_ups: [[partial-loss, 9, {window_end: null, sources: {was_tried: true, traces: [[{actor: A, label: 3729002321, occurrence: 0}, [&83 {file: server.py, line: 40, function: hook_with_optional_write, is_package: false}]]], naming_table: [[3729002321, *83]]}, fix: Untried}]]
   unchecked: []
   aborted: null

@@ -418,6 +418,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[lost-event, 5, {window_end: null, sources: {was_tried: true, traces: [[2680736574, [&55 {file: server.py, line: 19, function: grant_once, is_package: false}, {file: server.py, line: 25, function: hook_swallowing_errors, is_package: false}]]], naming_table: [[2680736574, *55]]}, fix: Untried}]]
+    follow_ups: [[lost-event, 5, {window_end: null, sources: {was_tried: true, traces: [[{actor: A, label: 2680736574, occurrence: 0}, [&55 {file: server.py, line: 19, function: grant_once, is_package: false}, {file: server.py, line: 25, function: hook_swallowing_errors, is_package: false}]]], naming_table: [[2680736574, *55]]}, fix: Untried}]]
   unchecked: []
   aborted: null

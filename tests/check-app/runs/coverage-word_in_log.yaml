@@ -410,7 +410,7 @@ Checked:
       - window_end: DELETE FROM releases WHERE id = 1 RETURNING id
         sources:
           was_tried: true
-          traces: [[854919209, [&58 {file: server.py, line: 49, function: claim, is_package: false}, &56 {file: server.py, line: 109, function: do_POST, is_package: false}]], [3353819884, [&57 {file: server.py, line: 47, function: claim, is_package: false}, *56]]]
+          traces: [[{actor: A, label: 854919209, occurrence: 0}, [&58 {file: server.py, line: 49, function: claim, is_package: false}, &56 {file: server.py, line: 109, function: do_POST, is_package: false}]], [{actor: A, label: 3353819884, occurrence: 0}, [&57 {file: server.py, line: 47, function: claim, is_package: false}, *56]]]
           naming_table: [[3353819884, *57], [854919209, *58]]
         fix: Untried
   unchecked: []

@@ -889,7 +889,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[157521163, [&107 {file: dj.py, line: 125, function: in_stock, is_package: false}, {file: dj.py, line: 187, function: f_unconditional, is_package: false}, &106 {file: dj.py, line: 389, function: purchase, is_package: false}]], [4272871316, [&108 {file: dj.py, line: 129, function: decrement, is_package: false}, {file: dj.py, line: 189, function: f_unconditional, is_package: false}, *106]]]
+          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&107 {file: dj.py, line: 125, function: in_stock, is_package: false}, {file: dj.py, line: 187, function: f_unconditional, is_package: false}, &106 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 4272871316, occurrence: 0}, [&108 {file: dj.py, line: 129, function: decrement, is_package: false}, {file: dj.py, line: 189, function: f_unconditional, is_package: false}, *106]]]
           naming_table: [[157521163, *107], [4272871316, *108]]
         fix: {Tried: [{ForUpdate: 157521163}, {Verified: {schedules: 10, errors: []}}]}
   unchecked: []

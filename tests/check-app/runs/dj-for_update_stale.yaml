@@ -811,7 +811,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[157521163, [&99 {file: dj.py, line: 212, function: for_update_stale, is_package: false}, &98 {file: dj.py, line: 389, function: purchase, is_package: false}]], [2210251805, [&100 {file: dj.py, line: 213, function: for_update_stale, is_package: false}, *98]]]
+          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&99 {file: dj.py, line: 212, function: for_update_stale, is_package: false}, &98 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 2210251805, occurrence: 0}, [&100 {file: dj.py, line: 213, function: for_update_stale, is_package: false}, *98]]]
           naming_table: [[157521163, *99], [2210251805, *100]]
         fix: Untried
   unchecked: []

@@ -518,7 +518,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[1310141289, &50 [{file: dj.py, line: 138, function: sign_up, is_package: false}, &51 {file: dj.py, line: 219, function: get_or_create, is_package: false}, {file: dj.py, line: 389, function: purchase, is_package: false}]], [3492373429, *50]]
+          traces: [[{actor: A, label: 1310141289, occurrence: 0}, &50 [{file: dj.py, line: 138, function: sign_up, is_package: false}, &51 {file: dj.py, line: 219, function: get_or_create, is_package: false}, {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 3492373429, occurrence: 0}, *50]]
           naming_table: [[1310141289, *51], [3492373429, *51]]
         fix: {Tried: [{UniqueIndex: {table: shop_customer, columns: [email]}}, {Verified: {schedules: 2, errors: []}}]}
   unchecked: []

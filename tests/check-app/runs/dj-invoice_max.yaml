@@ -323,7 +323,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[1789986201, [&48 {file: dj.py, line: 231, function: invoice_max, is_package: false}, &46 {file: dj.py, line: 389, function: purchase, is_package: false}]], [3259629439, [&47 {file: dj.py, line: 230, function: invoice_max, is_package: false}, *46]]]
+          traces: [[{actor: A, label: 1789986201, occurrence: 0}, [&48 {file: dj.py, line: 231, function: invoice_max, is_package: false}, &46 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 3259629439, occurrence: 0}, [&47 {file: dj.py, line: 230, function: invoice_max, is_package: false}, *46]]]
           naming_table: [[3259629439, *47], [1789986201, *48]]
         fix: Untried
   unchecked: []

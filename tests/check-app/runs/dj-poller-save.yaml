@@ -921,7 +921,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[157521163, [&92 {file: dj.py, line: 165, function: save, is_package: false}, &91 {file: dj.py, line: 389, function: purchase, is_package: false}]], [4162202473, [&93 {file: dj.py, line: 169, function: save, is_package: false}, *91]]]
+          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&92 {file: dj.py, line: 165, function: save, is_package: false}, &91 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 4162202473, occurrence: 0}, [&93 {file: dj.py, line: 169, function: save, is_package: false}, *91]]]
           naming_table: [[157521163, *92], [4162202473, *93]]
         fix: {Tried: [{ForUpdate: 157521163}, {Verified: {schedules: 10, errors: []}}]}
   unchecked: []

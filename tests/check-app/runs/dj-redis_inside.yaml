@@ -857,7 +857,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[3497062496, [{file: dj.py, line: 311, function: redis_inside, is_package: false}, &99 {file: dj.py, line: 389, function: purchase, is_package: false}]], [4162202473, [&100 {file: dj.py, line: 120, function: sell, is_package: false}, &101 {file: dj.py, line: 312, function: redis_inside, is_package: false}, *99]]]
+          traces: [[{actor: A, label: 3497062496, occurrence: 0}, [{file: dj.py, line: 311, function: redis_inside, is_package: false}, &99 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 4162202473, occurrence: 0}, [&100 {file: dj.py, line: 120, function: sell, is_package: false}, &101 {file: dj.py, line: 312, function: redis_inside, is_package: false}, *99]]]
           naming_table: [[4162202473, *100], [4162202473, *101]]
         fix: Untried
   unchecked: []

@@ -746,7 +746,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[122991467, [&88 {file: dj.py, line: 133, function: decrement_if_in_stock, is_package: false}, {file: dj.py, line: 204, function: rowcount_ignored, is_package: false}, &87 {file: dj.py, line: 389, function: purchase, is_package: false}]], [3174931216, [&89 {file: dj.py, line: 109, function: place_order, is_package: false}, &90 {file: dj.py, line: 205, function: rowcount_ignored, is_package: false}, *87]]]
+          traces: [[{actor: A, label: 122991467, occurrence: 0}, [&88 {file: dj.py, line: 133, function: decrement_if_in_stock, is_package: false}, {file: dj.py, line: 204, function: rowcount_ignored, is_package: false}, &87 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 3174931216, occurrence: 0}, [&89 {file: dj.py, line: 109, function: place_order, is_package: false}, &90 {file: dj.py, line: 205, function: rowcount_ignored, is_package: false}, *87]]]
           naming_table: [[122991467, *88], [3174931216, *89], [3174931216, *90]]
         fix: Untried
   unchecked: []

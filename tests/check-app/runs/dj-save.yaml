@@ -905,7 +905,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[157521163, [&86 {file: dj.py, line: 165, function: save, is_package: false}, &85 {file: dj.py, line: 389, function: purchase, is_package: false}]], [4162202473, [&87 {file: dj.py, line: 169, function: save, is_package: false}, *85]]]
+          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&86 {file: dj.py, line: 165, function: save, is_package: false}, &85 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 4162202473, occurrence: 0}, [&87 {file: dj.py, line: 169, function: save, is_package: false}, *85]]]
           naming_table: [[157521163, *86], [4162202473, *87]]
         fix: {Tried: [{ForUpdate: 157521163}, {Verified: {schedules: 10, errors: []}}]}
   unchecked: []

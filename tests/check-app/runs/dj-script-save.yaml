@@ -905,7 +905,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[157521163, [&74 {file: dj.py, line: 165, function: save, is_package: false}, &73 {file: dj.py, line: 422, function: null, is_package: false}]], [4162202473, [&75 {file: dj.py, line: 169, function: save, is_package: false}, *73]]]
+          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&74 {file: dj.py, line: 165, function: save, is_package: false}, &73 {file: dj.py, line: 422, function: null, is_package: false}]], [{actor: A, label: 4162202473, occurrence: 0}, [&75 {file: dj.py, line: 169, function: save, is_package: false}, *73]]]
           naming_table: [[157521163, *74], [4162202473, *75]]
         fix: {Tried: [{ForUpdate: 157521163}, {Verified: {schedules: 10, errors: []}}]}
   unchecked: []

@@ -730,8 +730,8 @@ Checked:
         sources:
           was_tried: true
           traces:
-          - [690136467, [&105 {file: eloquent.php, line: 44, function: null, is_package: false}, &106 {file: eloquent.php, line: 43, function: null, is_package: false}, &107 {file: eloquent.php, line: 81, function: null, is_package: false}, *105, *106, *107]]
-          - [4083464387, [&108 {file: eloquent.php, line: 49, function: null, is_package: false}, *106, *107, *108, *106, *107]]
+          - [{actor: A, label: 690136467, occurrence: 0}, [&105 {file: eloquent.php, line: 44, function: null, is_package: false}, &106 {file: eloquent.php, line: 43, function: null, is_package: false}, &107 {file: eloquent.php, line: 81, function: null, is_package: false}, *105, *106, *107]]
+          - [{actor: A, label: 4083464387, occurrence: 0}, [&108 {file: eloquent.php, line: 49, function: null, is_package: false}, *106, *107, *108, *106, *107]]
           naming_table: [&109 [690136467, *105], *109, &110 [4083464387, *108], *110]
         fix: {Tried: [{ForUpdate: 690136467}, {Verified: {schedules: 6, errors: []}}]}
   unchecked: []

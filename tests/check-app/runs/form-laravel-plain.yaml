@@ -1027,8 +1027,8 @@ Checked:
         sources:
           was_tried: true
           traces:
-          - [214576589, [&137 {file: laravel_shop.php, line: 41, function: null, is_package: false}, &138 {file: laravel_shop.php, line: 52, function: null, is_package: false}, *137, *138]]
-          - [1125974077, [&139 {file: laravel_shop.php, line: 43, function: null, is_package: false}, *138, *139, *138]]
+          - [{actor: A, label: 214576589, occurrence: 0}, [&137 {file: laravel_shop.php, line: 41, function: null, is_package: false}, &138 {file: laravel_shop.php, line: 52, function: null, is_package: false}, *137, *138]]
+          - [{actor: A, label: 1125974077, occurrence: 0}, [&139 {file: laravel_shop.php, line: 43, function: null, is_package: false}, *138, *139, *138]]
           naming_table: [&140 [214576589, *137], *140, &141 [1125974077, *139], *141]
         fix: Untried
   unchecked: []

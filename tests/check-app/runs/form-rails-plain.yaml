@@ -571,7 +571,7 @@ Checked:
         sources:
           was_tried: true
           traces:
-          - - 134625670
+          - - {actor: A, label: 134625670, occurrence: 0}
             - - {file: activerecord (6.1.7.10) lib/active_record/connection_adapters/postgresql_adapter.rb, line: 672, function: exec_params, is_package: false}
               - {file: activerecord (6.1.7.10) lib/active_record/connection_adapters/postgresql_adapter.rb, line: 672, function: block (2 levels) in exec_no_cache, is_package: false}
               - &86 {file: activesupport (6.1.7.10) lib/active_support/dependencies/interlock.rb, line: 48, function: block in permit_concurrent_loads, is_package: false}
@@ -651,7 +651,7 @@ Checked:
               - &146 {file: webrick (1.8.1) lib/webrick/httpserver.rb, line: 140, function: service, is_package: false}
               - &147 {file: webrick (1.8.1) lib/webrick/httpserver.rb, line: 96, function: run, is_package: false}
               - &148 {file: webrick (1.8.1) lib/webrick/server.rb, line: 310, function: block in start_thread, is_package: false}
-          - - 3714387039
+          - - {actor: A, label: 3714387039, occurrence: 0}
             - - {file: activerecord (6.1.7.10) lib/active_record/connection_adapters/postgresql_adapter.rb, line: 687, function: exec_prepared, is_package: false}
               - {file: activerecord (6.1.7.10) lib/active_record/connection_adapters/postgresql_adapter.rb, line: 687, function: block (2 levels) in exec_cache, is_package: false}
               - *86

@@ -827,7 +827,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[122991467, [&101 {file: dj.py, line: 133, function: decrement_if_in_stock, is_package: false}, {file: dj.py, line: 196, function: f_conditional, is_package: false}, {file: dj.py, line: 267, function: audited, is_package: false}, &99 {file: dj.py, line: 389, function: purchase, is_package: false}]], [157521163, [&100 {file: dj.py, line: 125, function: in_stock, is_package: false}, {file: dj.py, line: 265, function: audited, is_package: false}, *99]]]
+          traces: [[{actor: A, label: 122991467, occurrence: 0}, [&101 {file: dj.py, line: 133, function: decrement_if_in_stock, is_package: false}, {file: dj.py, line: 196, function: f_conditional, is_package: false}, {file: dj.py, line: 267, function: audited, is_package: false}, &99 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 157521163, occurrence: 0}, [&100 {file: dj.py, line: 125, function: in_stock, is_package: false}, {file: dj.py, line: 265, function: audited, is_package: false}, *99]]]
           naming_table: [[157521163, *100], [122991467, *101]]
         fix: Untried
   unchecked: []

@@ -1133,7 +1133,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[157521163, [&141 {file: dj.py, line: 165, function: save, is_package: false}, &139 {file: dj.py, line: 357, function: exists_then_set, is_package: false}, &140 {file: dj.py, line: 389, function: purchase, is_package: false}]], [4162202473, [&142 {file: dj.py, line: 169, function: save, is_package: false}, *139, *140]]]
+          traces: [[{actor: B, label: 157521163, occurrence: 0}, [&141 {file: dj.py, line: 165, function: save, is_package: false}, &139 {file: dj.py, line: 357, function: exists_then_set, is_package: false}, &140 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: B, label: 4162202473, occurrence: 0}, [&142 {file: dj.py, line: 169, function: save, is_package: false}, *139, *140]]]
           naming_table: [[157521163, *141], [4162202473, *142]]
         fix: {Tried: [{ForUpdate: 157521163}, {Verified: {schedules: 16, errors: []}}]}
   unchecked: []

@@ -1302,6 +1302,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[lease-expired, 1, {window_end: COMMIT, sources: {was_tried: true, traces: [[3527178405, [{file: dj.py, line: 366, function: short_lease, is_package: false}, {file: dj.py, line: 389, function: purchase, is_package: false}]]], naming_table: []}, fix: Untried}]]
+    follow_ups: [[lease-expired, 1, {window_end: COMMIT, sources: {was_tried: true, traces: [[{actor: A, label: 3527178405, occurrence: 0}, [{file: dj.py, line: 366, function: short_lease, is_package: false}, {file: dj.py, line: 389, function: purchase, is_package: false}]]], naming_table: []}, fix: Untried}]]
   unchecked: []
   aborted: null

@@ -704,7 +704,7 @@ Checked:
       - window_end: UPDATE shop_product SET views = 1 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[157521163, [&87 {file: dj.py, line: 301, function: take_recheck, is_package: false}, &86 {file: dj.py, line: 389, function: purchase, is_package: false}]], [1981526990, [&88 {file: dj.py, line: 303, function: take_recheck, is_package: false}, *86]]]
+          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&87 {file: dj.py, line: 301, function: take_recheck, is_package: false}, &86 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 1981526990, occurrence: 0}, [&88 {file: dj.py, line: 303, function: take_recheck, is_package: false}, *86]]]
           naming_table: [[157521163, *87], [1981526990, *88]]
         fix: Untried
   unchecked: []

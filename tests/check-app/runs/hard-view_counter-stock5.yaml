@@ -1132,7 +1132,7 @@ Checked:
       - window_end: UPDATE shop_product SET views = 1 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[157521163, [&135 {file: dj.py, line: 276, function: view_counter, is_package: false}, &134 {file: dj.py, line: 389, function: purchase, is_package: false}]], [1981526990, [&136 {file: dj.py, line: 277, function: view_counter, is_package: false}, *134]]]
+          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&135 {file: dj.py, line: 276, function: view_counter, is_package: false}, &134 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 1981526990, occurrence: 0}, [&136 {file: dj.py, line: 277, function: view_counter, is_package: false}, *134]]]
           naming_table: [[157521163, *135], [1981526990, *136]]
         fix: Untried
   unchecked: []

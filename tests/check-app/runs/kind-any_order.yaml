@@ -346,7 +346,7 @@ Checked:
       - window_end: UPDATE counters SET n = n + 1 WHERE id = 2 RETURNING n
         sources:
           was_tried: true
-          traces: [[3825555528, [{file: kinds.py, line: 41, function: one, is_package: false}, &56 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 157, function: any_order, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]]
+          traces: [[{actor: A, label: 3825555528, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &56 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 157, function: any_order, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]]
           naming_table: [&57 [3825555528, *56], *57]
         fix: Untried
   unchecked: []

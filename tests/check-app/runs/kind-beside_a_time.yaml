@@ -426,7 +426,7 @@ Checked:
       - window_end: UPDATE meta SET value = 1 WHERE name = 'views'
         sources:
           was_tried: true
-          traces: [[1203889119, [{file: kinds.py, line: 41, function: one, is_package: false}, &54 {file: kinds.py, line: 51, function: beside_a_time, is_package: false}, &53 {file: kinds.py, line: 252, function: null, is_package: false}]], [3541808462, [&55 {file: kinds.py, line: 52, function: beside_a_time, is_package: false}, *53]]]
+          traces: [[{actor: A, label: 1203889119, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &54 {file: kinds.py, line: 51, function: beside_a_time, is_package: false}, &53 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3541808462, occurrence: 0}, [&55 {file: kinds.py, line: 52, function: beside_a_time, is_package: false}, *53]]]
           naming_table: [[1203889119, *54], [3541808462, *55]]
         fix: Untried
   unchecked: []

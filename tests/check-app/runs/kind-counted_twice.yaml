@@ -372,6 +372,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[retry, 1, {window_end: null, sources: {was_tried: true, traces: [[3825555528, [{file: kinds.py, line: 41, function: one, is_package: false}, &27 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: [[3825555528, *27]]}, fix: Untried}]]
+    follow_ups: [[retry, 1, {window_end: null, sources: {was_tried: true, traces: [[{actor: A, label: 3825555528, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &27 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: [[3825555528, *27]]}, fix: Untried}]]
   unchecked: []
   aborted: null

@@ -368,7 +368,7 @@ Checked:
       - window_end: UPDATE meta SET value = 'sent' WHERE name = 'state'
         sources:
           was_tried: true
-          traces: [[290378409, [{file: kinds.py, line: 127, function: double_mail, is_package: false}, &45 {file: kinds.py, line: 252, function: null, is_package: false}]], [1203889119, [{file: kinds.py, line: 41, function: one, is_package: false}, &46 {file: kinds.py, line: 125, function: double_mail, is_package: false}, *45]]]
+          traces: [[{actor: A, label: 290378409, occurrence: 0}, [{file: kinds.py, line: 127, function: double_mail, is_package: false}, &45 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 1203889119, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &46 {file: kinds.py, line: 125, function: double_mail, is_package: false}, *45]]]
           naming_table: [[1203889119, *46]]
         fix: Untried
   unchecked: []

@@ -319,7 +319,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[1598007887, [{file: kinds.py, line: 41, function: one, is_package: false}, &44 {file: kinds.py, line: 96, function: duplicate_key, is_package: false}, &43 {file: kinds.py, line: 252, function: null, is_package: false}]], [2526893565, [&45 {file: kinds.py, line: 97, function: duplicate_key, is_package: false}, *43]]]
+          traces: [[{actor: A, label: 1598007887, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &44 {file: kinds.py, line: 96, function: duplicate_key, is_package: false}, &43 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 2526893565, occurrence: 0}, [&45 {file: kinds.py, line: 97, function: duplicate_key, is_package: false}, *43]]]
           naming_table: [[1598007887, *44], [2526893565, *45]]
         fix: Untried
   unchecked: []

@@ -315,7 +315,7 @@ Checked:
       - window_end: INSERT INTO tags VALUES ('new')
         sources:
           was_tried: true
-          traces: [[1598007887, [{file: kinds.py, line: 41, function: one, is_package: false}, &40 {file: kinds.py, line: 96, function: duplicate_key, is_package: false}, &39 {file: kinds.py, line: 252, function: null, is_package: false}]], [2526893565, [&41 {file: kinds.py, line: 97, function: duplicate_key, is_package: false}, *39]]]
+          traces: [[{actor: A, label: 1598007887, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &40 {file: kinds.py, line: 96, function: duplicate_key, is_package: false}, &39 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 2526893565, occurrence: 0}, [&41 {file: kinds.py, line: 97, function: duplicate_key, is_package: false}, *39]]]
           naming_table: [[1598007887, *40], [2526893565, *41]]
         fix: Untried
   unchecked: []

@@ -415,7 +415,7 @@ Checked:
       - window_end: "UPDATE plans SET data = '{\"credits\": 1, \"updated\": 1798582695.43\u2026' WHERE id = 1"
         sources:
           was_tried: true
-          traces: [[2644749436, [&38 {file: kinds.py, line: 58, function: inside_json, is_package: false}, &36 {file: kinds.py, line: 252, function: null, is_package: false}]], [3083918921, [{file: kinds.py, line: 41, function: one, is_package: false}, &37 {file: kinds.py, line: 56, function: inside_json, is_package: false}, *36]]]
+          traces: [[{actor: A, label: 2644749436, occurrence: 0}, [&38 {file: kinds.py, line: 58, function: inside_json, is_package: false}, &36 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3083918921, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &37 {file: kinds.py, line: 56, function: inside_json, is_package: false}, *36]]]
           naming_table: [[3083918921, *37], [2644749436, *38]]
         fix: Untried
   unchecked: []

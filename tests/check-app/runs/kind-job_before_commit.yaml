@@ -1214,7 +1214,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[2051891830, [{file: kinds.py, line: 206, function: job_before_commit, is_package: false}, &140 {file: kinds.py, line: 252, function: null, is_package: false}]], [3927163567, [{file: kinds.py, line: 41, function: one, is_package: false}, &141 {file: kinds.py, line: 217, function: redis_worker, is_package: false}, *140]]]
+          traces: [[{actor: A, label: 2051891830, occurrence: 0}, [{file: kinds.py, line: 206, function: job_before_commit, is_package: false}, &140 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: Worker, label: 3927163567, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &141 {file: kinds.py, line: 217, function: redis_worker, is_package: false}, *140]]]
           naming_table: [[3927163567, *141]]
         fix: Untried
   unchecked: []

@@ -7141,7 +7141,7 @@ Checked:
       - window_end: UPDATE counters SET n = 1 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[84547509, [&1107 {file: kinds.py, line: 86, function: late_race, is_package: false}, &1108 {file: kinds.py, line: 252, function: null, is_package: false}]], [4142018387, [{file: kinds.py, line: 41, function: one, is_package: false}, *1107, *1108]]]
+          traces: [[{actor: A, label: 84547509, occurrence: 0}, [&1107 {file: kinds.py, line: 86, function: late_race, is_package: false}, &1108 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 4142018387, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, *1107, *1108]]]
           naming_table: [[4142018387, *1107], [84547509, *1107]]
         fix: Untried
   unchecked: []

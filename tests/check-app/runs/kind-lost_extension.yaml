@@ -415,7 +415,7 @@ Checked:
       - window_end: UPDATE plans SET ends = 854489880736875 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[1046957690, [&26 {file: kinds.py, line: 63, function: lost_extension, is_package: false}, &24 {file: kinds.py, line: 252, function: null, is_package: false}]], [3830615899, [{file: kinds.py, line: 41, function: one, is_package: false}, &25 {file: kinds.py, line: 62, function: lost_extension, is_package: false}, *24]]]
+          traces: [[{actor: A, label: 1046957690, occurrence: 0}, [&26 {file: kinds.py, line: 63, function: lost_extension, is_package: false}, &24 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3830615899, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &25 {file: kinds.py, line: 62, function: lost_extension, is_package: false}, *24]]]
           naming_table: [[3830615899, *25], [1046957690, *26]]
         fix: Untried
   unchecked: []

@@ -375,7 +375,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[84547509, [&62 {file: kinds.py, line: 227, function: stale_row, is_package: false}, &60 {file: kinds.py, line: 252, function: null, is_package: false}]], [1487150052, [{file: kinds.py, line: 41, function: one, is_package: false}, &61 {file: kinds.py, line: 226, function: stale_row, is_package: false}, *60]]]
+          traces: [[{actor: A, label: 84547509, occurrence: 0}, [&62 {file: kinds.py, line: 227, function: stale_row, is_package: false}, &60 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 1487150052, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &61 {file: kinds.py, line: 226, function: stale_row, is_package: false}, *60]]]
           naming_table: [[1487150052, *61], [84547509, *62]]
         fix: {Tried: [{ForUpdate: 1487150052}, {Verified: {schedules: 2, errors: []}}]}
   unchecked: []

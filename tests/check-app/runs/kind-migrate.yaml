@@ -444,6 +444,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[error, 1, {window_end: COMMIT, sources: {was_tried: true, traces: [[1840061393, [{file: kinds.py, line: 178, function: migrate, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: []}, fix: Untried}]]
+    follow_ups: [[error, 1, {window_end: COMMIT, sources: {was_tried: true, traces: [[{actor: A, label: 1840061393, occurrence: 0}, [{file: kinds.py, line: 178, function: migrate, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: []}, fix: Untried}]]
   unchecked: []
   aborted: null

@@ -290,7 +290,7 @@ Checked:
       - window_end: INSERT INTO users (login) VALUES ('ann')
         sources:
           was_tried: true
-          traces: [[1174452230, [{file: kinds.py, line: 41, function: one, is_package: false}, &42 {file: kinds.py, line: 231, function: missing_row, is_package: false}, &41 {file: kinds.py, line: 252, function: null, is_package: false}]], [3308613088, [&43 {file: kinds.py, line: 234, function: missing_row, is_package: false}, *41]]]
+          traces: [[{actor: A, label: 1174452230, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &42 {file: kinds.py, line: 231, function: missing_row, is_package: false}, &41 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3308613088, occurrence: 0}, [&43 {file: kinds.py, line: 234, function: missing_row, is_package: false}, *41]]]
           naming_table: [[1174452230, *42], [3308613088, *43]]
         fix: {Tried: [{UniqueIndex: {table: users, columns: [login]}}, {Verified: {schedules: 1, errors: [Constraint]}}]}
   unchecked: []

@@ -1426,6 +1426,6 @@ Checked:
             ports: *37
             delay_queues: []
             has_unread_keys: false
-    follow_ups: [[race, 2, {window_end: COMMIT, sources: {was_tried: true, traces: [[3797576296, [&143 {file: kinds.py, line: 196, function: worker, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: [[3797576296, *143]]}, fix: Untried}]]
+    follow_ups: [[race, 2, {window_end: COMMIT, sources: {was_tried: true, traces: [[{actor: Worker, label: 3797576296, occurrence: 0}, [&143 {file: kinds.py, line: 196, function: worker, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: [[3797576296, *143]]}, fix: Untried}]]
   unchecked: []
   aborted: null

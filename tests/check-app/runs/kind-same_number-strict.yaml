@@ -358,7 +358,7 @@ Checked:
       - window_end: SELECT n FROM counters WHERE id = 1
         sources:
           was_tried: true
-          traces: [[1487150052, [&52 {file: kinds.py, line: 41, function: one, is_package: false}, &55 {file: kinds.py, line: 102, function: same_number, is_package: false}, &53 {file: kinds.py, line: 252, function: null, is_package: false}]], [3825555528, [*52, &54 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 101, function: same_number, is_package: false}, *53]]]
+          traces: [[{actor: A, label: 1487150052, occurrence: 0}, [&52 {file: kinds.py, line: 41, function: one, is_package: false}, &55 {file: kinds.py, line: 102, function: same_number, is_package: false}, &53 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3825555528, occurrence: 0}, [*52, &54 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 101, function: same_number, is_package: false}, *53]]]
           naming_table: [[3825555528, *54], [1487150052, *55]]
         fix: Untried
   unchecked: []

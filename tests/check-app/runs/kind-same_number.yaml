@@ -350,7 +350,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[1487150052, [&42 {file: kinds.py, line: 41, function: one, is_package: false}, &45 {file: kinds.py, line: 102, function: same_number, is_package: false}, &43 {file: kinds.py, line: 252, function: null, is_package: false}]], [3825555528, [*42, &44 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 101, function: same_number, is_package: false}, *43]]]
+          traces: [[{actor: A, label: 1487150052, occurrence: 0}, [&42 {file: kinds.py, line: 41, function: one, is_package: false}, &45 {file: kinds.py, line: 102, function: same_number, is_package: false}, &43 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3825555528, occurrence: 0}, [*42, &44 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 101, function: same_number, is_package: false}, *43]]]
           naming_table: [[3825555528, *44], [1487150052, *45]]
         fix: Untried
   unchecked: []

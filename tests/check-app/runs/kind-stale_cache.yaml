@@ -412,7 +412,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[234251647, [&51 {file: kinds.py, line: 117, function: stale_cache, is_package: false}, &52 {file: kinds.py, line: 252, function: null, is_package: false}]], [1203889119, [{file: kinds.py, line: 41, function: one, is_package: false}, *51, *52]]]
+          traces: [[{actor: A, label: 234251647, occurrence: 0}, [&51 {file: kinds.py, line: 117, function: stale_cache, is_package: false}, &52 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 1203889119, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, *51, *52]]]
           naming_table: [[1203889119, *51]]
         fix: Untried
   unchecked: []

@@ -307,6 +307,6 @@ Checked:
             ports: *12
             delay_queues: []
             has_unread_keys: false
-    follow_ups: [[race, 1, {window_end: COMMIT (implicit), sources: {was_tried: true, traces: [[1339323300, [&52 {file: kinds.py, line: 139, function: trigger, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: [[1339323300, *52]]}, fix: {Tried: [Serializable, {Verified: {schedules: 2, errors: [Serialization]}}]}}]]
+    follow_ups: [[race, 1, {window_end: COMMIT (implicit), sources: {was_tried: true, traces: [[{actor: A, label: 1339323300, occurrence: 0}, [&52 {file: kinds.py, line: 139, function: trigger, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: [[1339323300, *52]]}, fix: {Tried: [Serializable, {Verified: {schedules: 2, errors: [Serialization]}}]}}]]
   unchecked: []
   aborted: null

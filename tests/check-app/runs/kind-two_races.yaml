@@ -820,7 +820,7 @@ Checked:
       - window_end: "UPDATE plans SET data = '{\"credits\": 1, \"updated\": 1798582198.28\u2026' WHERE id = 1"
         sources:
           was_tried: true
-          traces: [[2644749436, [&100 {file: kinds.py, line: 58, function: inside_json, is_package: false}, &97 {file: kinds.py, line: 91, function: two_races, is_package: false}, &98 {file: kinds.py, line: 252, function: null, is_package: false}]], [3083918921, [&101 {file: kinds.py, line: 41, function: one, is_package: false}, &99 {file: kinds.py, line: 56, function: inside_json, is_package: false}, *97, *98]]]
+          traces: [[{actor: A, label: 2644749436, occurrence: 0}, [&100 {file: kinds.py, line: 58, function: inside_json, is_package: false}, &97 {file: kinds.py, line: 91, function: two_races, is_package: false}, &98 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3083918921, occurrence: 0}, [&101 {file: kinds.py, line: 41, function: one, is_package: false}, &99 {file: kinds.py, line: 56, function: inside_json, is_package: false}, *97, *98]]]
           naming_table: [[3083918921, *99], [2644749436, *100]]
         fix: Untried
     - - race
@@ -828,7 +828,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[1203889119, [*101, &103 {file: kinds.py, line: 51, function: beside_a_time, is_package: false}, &102 {file: kinds.py, line: 92, function: two_races, is_package: false}, *98]], [3541808462, [&104 {file: kinds.py, line: 52, function: beside_a_time, is_package: false}, *102, *98]]]
+          traces: [[{actor: A, label: 1203889119, occurrence: 0}, [*101, &103 {file: kinds.py, line: 51, function: beside_a_time, is_package: false}, &102 {file: kinds.py, line: 92, function: two_races, is_package: false}, *98]], [{actor: A, label: 3541808462, occurrence: 0}, [&104 {file: kinds.py, line: 52, function: beside_a_time, is_package: false}, *102, *98]]]
           naming_table: [[1203889119, *103], [3541808462, *104]]
         fix: Untried
   unchecked: []

@@ -404,7 +404,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[2355404215, [{file: kinds.py, line: 41, function: one, is_package: false}, &43 {file: kinds.py, line: 161, function: is_new_event, is_package: false}, &44 {file: kinds.py, line: 165, function: webhook_apart, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]]
+          traces: [[{actor: A, label: 2355404215, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &43 {file: kinds.py, line: 161, function: is_new_event, is_package: false}, &44 {file: kinds.py, line: 165, function: webhook_apart, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]]
           naming_table: [[2355404215, *43], [2355404215, *44]]
         fix: Untried
   unchecked: []

@@ -393,7 +393,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[3126390090, [&68 {file: kinds.py, line: 41, function: one, is_package: false}, &70 {file: kinds.py, line: 242, function: write_skew, is_package: false}, &69 {file: kinds.py, line: 252, function: null, is_package: false}]], [3825555528, [*68, &71 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 244, function: write_skew, is_package: false}, *69]]]
+          traces: [[{actor: A, label: 3126390090, occurrence: 0}, [&68 {file: kinds.py, line: 41, function: one, is_package: false}, &70 {file: kinds.py, line: 242, function: write_skew, is_package: false}, &69 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3825555528, occurrence: 0}, [*68, &71 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 244, function: write_skew, is_package: false}, *69]]]
           naming_table: [[3126390090, *70], [3825555528, *71]]
         fix: {Tried: [Serializable, {Verified: {schedules: 4, errors: [Serialization]}}]}
   unchecked: []

@@ -671,8 +671,8 @@ Checked:
         sources:
           was_tried: true
           traces:
-          - [14194418, [&40 {file: kinds.py, line: 41, function: one, is_package: false}, &44 {file: kinds.py, line: 70, function: place_order, is_package: false}, &41 {file: kinds.py, line: 76, function: wrong_parent, is_package: false}, &42 {file: kinds.py, line: 252, function: null, is_package: false}]]
-          - [1009233109, [*40, &43 {file: kinds.py, line: 68, function: place_order, is_package: false}, *41, *42]]
+          - [{actor: A, label: 14194418, occurrence: 0}, [&40 {file: kinds.py, line: 41, function: one, is_package: false}, &44 {file: kinds.py, line: 70, function: place_order, is_package: false}, &41 {file: kinds.py, line: 76, function: wrong_parent, is_package: false}, &42 {file: kinds.py, line: 252, function: null, is_package: false}]]
+          - [{actor: A, label: 1009233109, occurrence: 0}, [*40, &43 {file: kinds.py, line: 68, function: place_order, is_package: false}, *41, *42]]
           naming_table: [[1009233109, *43], [1009233109, *41], [14194418, *44], [14194418, *41]]
         fix: Untried
   unchecked: []

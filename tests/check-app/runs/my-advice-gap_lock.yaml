@@ -257,7 +257,7 @@ Checked:
       - window_end: INSERT INTO posts VALUES (2, 0)
         sources:
           was_tried: true
-          traces: [[269630087, [&42 {file: advice.py, line: 37, function: gap_lock, is_package: false}, &40 {file: advice.py, line: 81, function: null, is_package: false}]], [1567755859, [&41 {file: advice.py, line: 36, function: gap_lock, is_package: false}, *40]]]
+          traces: [[{actor: A, label: 269630087, occurrence: 0}, [&42 {file: advice.py, line: 37, function: gap_lock, is_package: false}, &40 {file: advice.py, line: 81, function: null, is_package: false}]], [{actor: A, label: 1567755859, occurrence: 0}, [&41 {file: advice.py, line: 36, function: gap_lock, is_package: false}, *40]]]
           naming_table: [[1567755859, *41], [269630087, *42]]
         fix: Untried
   unchecked: []

@@ -252,6 +252,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[deadlock, 1, {window_end: UPDATE posts SET likes = likes + 1 WHERE id = 1, sources: {was_tried: true, traces: [[1408625534, &42 [{file: advice.py, line: 43, function: lock_upgrade, is_package: false}, {file: advice.py, line: 81, function: null, is_package: false}]], [4287120954, *42]], naming_table: []}, fix: Untried}]]
+    follow_ups: [[deadlock, 1, {window_end: UPDATE posts SET likes = likes + 1 WHERE id = 1, sources: {was_tried: true, traces: [[{actor: A, label: 1408625534, occurrence: 0}, &42 [{file: advice.py, line: 43, function: lock_upgrade, is_package: false}, {file: advice.py, line: 81, function: null, is_package: false}]], [{actor: A, label: 4287120954, occurrence: 0}, *42]], naming_table: []}, fix: Untried}]]
   unchecked: []
   aborted: null

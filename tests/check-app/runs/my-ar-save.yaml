@@ -750,7 +750,7 @@ Checked:
         sources:
           was_tried: true
           traces:
-          - - 404522137
+          - - {actor: A, label: 404522137, occurrence: 0}
             - - &79 {file: ar.rb, line: 38, function: block in save, is_package: false}
               - &80 {file: ar.rb, line: 34, function: save, is_package: false}
               - &81 {file: ar.rb, line: 74, function: call, is_package: false}
@@ -763,7 +763,7 @@ Checked:
               - *82
               - *83
               - *84
-          - - 3714387039
+          - - {actor: A, label: 3714387039, occurrence: 0}
             - - &85 {file: ar.rb, line: 35, function: block in save, is_package: false}
               - *80
               - *81

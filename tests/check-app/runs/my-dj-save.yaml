@@ -913,7 +913,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[157521163, [&87 {file: dj.py, line: 165, function: save, is_package: false}, &86 {file: dj.py, line: 389, function: purchase, is_package: false}]], [3263128403, [&88 {file: dj.py, line: 169, function: save, is_package: false}, *86]]]
+          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&87 {file: dj.py, line: 165, function: save, is_package: false}, &86 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 3263128403, occurrence: 0}, [&88 {file: dj.py, line: 169, function: save, is_package: false}, *86]]]
           naming_table: [[157521163, *87], [3263128403, *88]]
         fix: {Tried: [{ForUpdate: 157521163}, {Verified: {schedules: 10, errors: []}}]}
   unchecked: []

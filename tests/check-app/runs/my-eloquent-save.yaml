@@ -717,8 +717,8 @@ Checked:
         sources:
           was_tried: true
           traces:
-          - [690136467, [&109 {file: eloquent.php, line: 44, function: null, is_package: false}, &110 {file: eloquent.php, line: 43, function: null, is_package: false}, &111 {file: eloquent.php, line: 81, function: null, is_package: false}, *109, *110, *111]]
-          - [1254462365, [&112 {file: eloquent.php, line: 49, function: null, is_package: false}, *110, *111, *112, *110, *111]]
+          - [{actor: A, label: 690136467, occurrence: 0}, [&109 {file: eloquent.php, line: 44, function: null, is_package: false}, &110 {file: eloquent.php, line: 43, function: null, is_package: false}, &111 {file: eloquent.php, line: 81, function: null, is_package: false}, *109, *110, *111]]
+          - [{actor: A, label: 1254462365, occurrence: 0}, [&112 {file: eloquent.php, line: 49, function: null, is_package: false}, *110, *111, *112, *110, *111]]
           naming_table: [&113 [690136467, *109], *113, &114 [1254462365, *112], *114]
         fix: {Tried: [{ForUpdate: 690136467}, {Verified: {schedules: 6, errors: []}}]}
   unchecked: []

@@ -684,7 +684,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[586979730, [&98 {file: node/shop.js, line: 70, function: sell, is_package: false}, &96 {file: node/shop.js, line: 27, function: transaction, is_package: false}]], [1062175547, [{file: node/shop.js, line: 53, function: firstRow, is_package: false}, &97 {file: node/shop.js, line: 68, function: sell, is_package: false}, *96]]]
+          traces: [[{actor: A, label: 586979730, occurrence: 0}, [&98 {file: node/shop.js, line: 70, function: sell, is_package: false}, &96 {file: node/shop.js, line: 27, function: transaction, is_package: false}]], [{actor: A, label: 1062175547, occurrence: 0}, [{file: node/shop.js, line: 53, function: firstRow, is_package: false}, &97 {file: node/shop.js, line: 68, function: sell, is_package: false}, *96]]]
           naming_table: [[1062175547, *97], [586979730, *98]]
         fix: {Tried: [{ForUpdate: 1062175547}, {Verified: {schedules: 6, errors: []}}]}
   unchecked: []

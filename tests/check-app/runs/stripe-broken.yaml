@@ -406,6 +406,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[race, 1, {window_end: UPDATE meta SET value = 'stub_daf854e3e28a00d18128f6fd' WHERE name = 'state', sources: {was_tried: true, traces: [[1203889119, [&40 {file: node/payments.js, line: 12, function: Object.charge, is_package: false}]], [2839083232, [{file: node/payments.js, line: 15, function: Object.charge, is_package: false}]]], naming_table: [[1203889119, *40]]}, fix: Untried}]]
+    follow_ups: [[race, 1, {window_end: UPDATE meta SET value = 'stub_daf854e3e28a00d18128f6fd' WHERE name = 'state', sources: {was_tried: true, traces: [[{actor: A, label: 1203889119, occurrence: 0}, [&40 {file: node/payments.js, line: 12, function: Object.charge, is_package: false}]], [{actor: A, label: 2839083232, occurrence: 0}, [{file: node/payments.js, line: 15, function: Object.charge, is_package: false}]]], naming_table: [[1203889119, *40]]}, fix: Untried}]]
   unchecked: []
   aborted: null

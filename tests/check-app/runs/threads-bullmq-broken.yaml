@@ -817,7 +817,7 @@ Checked:
       - window_end: UPDATE counters SET n = 0 + 50 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[21159193, [&146 {file: bullmq_shop.js, line: 11, function: 'Worker.payBonus [as processFn]', is_package: false}]], [1487150052, [&145 {file: bullmq_shop.js, line: 10, function: 'Worker.payBonus [as processFn]', is_package: false}]]]
+          traces: [[{actor: Worker, label: 21159193, occurrence: 0}, [&146 {file: bullmq_shop.js, line: 11, function: 'Worker.payBonus [as processFn]', is_package: false}]], [{actor: Worker, label: 1487150052, occurrence: 0}, [&145 {file: bullmq_shop.js, line: 10, function: 'Worker.payBonus [as processFn]', is_package: false}]]]
           naming_table: [[1487150052, *145], [21159193, *146]]
         fix: Untried
   unchecked: []

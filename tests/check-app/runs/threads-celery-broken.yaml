@@ -821,6 +821,6 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[race, 1, {window_end: UPDATE counters SET n = 0 + 50 WHERE id = 1, sources: {was_tried: true, traces: [[21159193, [&143 {file: celery_shop.py, line: 19, function: bonus, is_package: false}]], [1487150052, [&142 {file: celery_shop.py, line: 18, function: bonus, is_package: false}]]], naming_table: [[1487150052, *142], [21159193, *143]]}, fix: Untried}]]
+    follow_ups: [[race, 1, {window_end: UPDATE counters SET n = 0 + 50 WHERE id = 1, sources: {was_tried: true, traces: [[{actor: Worker, label: 21159193, occurrence: 0}, [&143 {file: celery_shop.py, line: 19, function: bonus, is_package: false}]], [{actor: Worker, label: 1487150052, occurrence: 0}, [&142 {file: celery_shop.py, line: 18, function: bonus, is_package: false}]]], naming_table: [[1487150052, *142], [21159193, *143]]}, fix: Untried}]]
   unchecked: []
   aborted: null

@@ -1096,7 +1096,7 @@ Checked:
       - window_end: UPDATE counters SET n = 0 + 50 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[21159193, [{file: "2026-12-29T21:52:31.424Z pid=17606 tid=d2e WARN: /locklab/tests/check-app/workers/sidekiq_shop.rb", line: 14, function: exec, is_package: false}, &184 {file: sidekiq_shop.rb, line: 14, function: perform, is_package: false}]], [1487150052, [{file: "2026-12-29T21:52:29.272Z pid=17606 tid=d4u WARN: /locklab/tests/check-app/workers/sidekiq_shop.rb", line: 13, function: exec, is_package: false}, &183 {file: sidekiq_shop.rb, line: 13, function: perform, is_package: false}]]]
+          traces: [[{actor: Worker, label: 21159193, occurrence: 0}, [{file: "2026-12-29T21:52:31.424Z pid=17606 tid=d2e WARN: /locklab/tests/check-app/workers/sidekiq_shop.rb", line: 14, function: exec, is_package: false}, &184 {file: sidekiq_shop.rb, line: 14, function: perform, is_package: false}]], [{actor: Worker, label: 1487150052, occurrence: 0}, [{file: "2026-12-29T21:52:29.272Z pid=17606 tid=d4u WARN: /locklab/tests/check-app/workers/sidekiq_shop.rb", line: 13, function: exec, is_package: false}, &183 {file: sidekiq_shop.rb, line: 13, function: perform, is_package: false}]]]
           naming_table: [[1487150052, *183], [21159193, *184]]
         fix: Untried
   unchecked: []

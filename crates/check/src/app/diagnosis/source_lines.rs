@@ -12,67 +12,32 @@ use serde::{Deserialize, Serialize};
 
 use crate::{
     app::{
-        diagnosis::stack_trace::{self, Frame},
+        diagnosis::{
+            source_files::{SourceLine, source_line},
+            stack_trace,
+        },
         proxy::gate::REJECTION,
         run::{
             actors::Conditions,
             cast::Cast,
             history::Run,
-            plan::{Fault, FaultKind},
+            plan::{Fault, FaultKind, Pause},
             runner::Runner,
             step::StepIndex,
         },
         statement::parsed::Label,
     },
-    engine::{inconclusive::Measured, text::shorten},
+    engine::inconclusive::Measured,
 };
 
 /// Where Rails, Laravel and Symfony log.
 const LOG_FILES: [&str; 3] = ["log/*.log", "storage/logs/*.log", "var/log/*.log"];
 const LOG_MAX: u64 = 1 << 20;
-/// The folders of installed packages.
-const PACKAGE_FOLDERS: [&str; 6] = [
-    "/site-packages/",
-    "/dist-packages/",
-    "/node_modules/",
-    "/gems/",
-    "/vendor/",
-    "/usr/share/php/",
-];
-/// Parts of the paths of runtimes.
-const RUNTIME_PATHS: [&str; 7] = [
-    "/lib/python",
-    "/lib/ruby/",
-    "/usr/lib/",
-    "/go/src/",
-    "/pkg/mod/",
-    "/usr/share/nodejs/",
-    "/libexec/src/",
-];
-const RUNTIME_PREFIXES: [&str; 9] =
-    ["node:", "<", "internal/", "java/", "jdk/", "org/", "com/mysql/", "com/zaxxer/", "jakarta/"];
-/// The beginnings of the names of drivers, ORMs, frameworks and queues. They only pass statements on.
-const INFRASTRUCTURE: &str = "@mikro-orm @nestjs @prisma actioncable actionpack activejob activemodel activerecord \
-    activesupport aiohttp amqp anyio asgiref asyncpg better-call billiard bullmq celery click django/ doctrine \
-    drizzle express fastapi fastify flask graphql gunicorn httpcore httpx illuminate ioredis knex kombu kysely laravel/ \
-    mariadb mysql objection peewee pg postgres predis psycopg puma pymysql rack railties redis requests \
-    rest_framework rxjs sequel sidekiq sqlalchemy starlette stripe symfony tortoise trilogy typeorm urllib3 uvicorn werkzeug";
-
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub(crate) struct SourceLine {
-    /// Relative to the working directory, or to the folder of packages.
-    pub file: String,
-    pub line: u32,
-    pub function: Option<String>,
-    /// Whether it is in an installed package.
-    pub is_package: bool,
-}
-
-/// The frames of a statement that are not infrastructure, the innermost first, by its label.
+/// The frames that are not infrastructure, the innermost first, for each step that was probed.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct SourceLines {
     pub was_tried: bool,
-    traces: Vec<(Label, Vec<SourceLine>)>,
+    traces: Vec<(Pause, Vec<SourceLine>)>,
     /// The lines whose code has the name of one of their statement's tables.
     naming_table: Vec<(Label, SourceLine)>,
 }
@@ -85,93 +50,73 @@ impl SourceLines {
         run: &Run,
         steps: &[StepIndex],
     ) -> Measured<Self> {
-        let mut traces = BTreeMap::new();
-        let mut naming_table = Vec::new();
+        let mut lines = Self { was_tried: !steps.is_empty(), ..Self::default() };
         for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
+            let step = &run.steps[*index];
             let fault = Fault { step: traced.id, kind: FaultKind::Rejection };
             let conditions = Conditions { fault: Some(fault), ..Conditions::default() };
             let sizes = log_sizes();
             let probe =
                 runner.probe(cast, &run.plan.prefix(traced.pauses_before), &conditions).await?;
-            let endings =
-                probe.endings.values().flat_map(|it| [it.stderr.clone(), it.stdout.clone()]);
-            let bodies =
-                probe.exchanges.iter().map(|it| String::from_utf8_lossy(&it.body).into_owned());
+            let logs = probe
+                .logs
+                .iter()
+                .filter(|(slot, _)| slot.role() == step.role())
+                .map(|(_, log)| log.clone());
+            let streams = probe
+                .endings
+                .get(&step.role())
+                .into_iter()
+                .flat_map(|ending| [ending.stderr.clone(), ending.stdout.clone()]);
             let files = log_sizes()
                 .into_keys()
                 .map(|path| appended(&path, sizes.get(&path).copied().unwrap_or_default()));
-            let outputs = probe.logs.values().cloned().chain(endings).chain(files).chain(bodies);
-            let mut found = outputs.map(|it| {
-                stack_trace::frames(&it, REJECTION)
+            let bodies = probe
+                .exchanges_of(step.role())
+                .map(|exchange| String::from_utf8_lossy(&exchange.body).into_owned());
+            let traces = logs
+                .chain(streams)
+                .chain(files)
+                .chain(bodies)
+                .flat_map(|output| stack_trace::traces(&output, REJECTION));
+            let mut traces =
+                traces.map(|frames| frames.iter().filter_map(source_line).collect::<Vec<_>>());
+            if let Some(trace) = traces.find(|trace| !trace.is_empty()) {
+                let naming = trace
                     .iter()
-                    .filter_map(source_line)
-                    .collect::<Vec<_>>()
-            });
-            if let Some(trace) = found.find(|it| !it.is_empty()) {
-                let tables = &run.steps[*index].statement.tables;
-                let naming =
-                    trace.iter().filter(|line| !line.is_package && names_table(line, tables));
-                naming_table.extend(naming.map(|line| (traced.id.label, line.clone())));
-                traces.insert(traced.id.label, trace);
+                    .filter(|line| !line.is_package && names_table(line, &step.statement.tables));
+                lines.naming_table.extend(naming.map(|line| (traced.id.label, line.clone())));
+                lines.traces.push((traced.id, trace));
             }
         }
-        Ok(Self { was_tried: !steps.is_empty(), traces: Vec::from_iter(traces), naming_table })
+        Ok(lines)
     }
 
     pub(crate) fn is_empty(&self) -> bool {
         self.traces.is_empty()
     }
 
-    /// The line of a statement. If that is in a package or a generic helper, the user's line that
-    /// leads there follows.
-    pub(crate) fn of(&self, label: Label) -> Vec<SourceLine> {
-        let Some((_, trace)) = self.traces.iter().find(|(own, _)| *own == label) else {
+    /// The line of a step. If that is in a package or a generic helper, the user's line that leads
+    /// there follows.
+    pub(crate) fn of(&self, run: &Run, step: StepIndex) -> Vec<SourceLine> {
+        let id = run.trace.iter().find(|(_, index)| *index == step).map(|(traced, _)| traced.id);
+        let Some((id, trace)) = self.traces.iter().find(|(own, _)| Some(*own) == id) else {
             return Vec::new();
         };
         // A helper that sends every statement says nothing about this one.
-        let others = self.traces.iter().filter(|(other, _)| *other != label).map(|(_, it)| it);
+        let others =
+            self.traces.iter().filter(|(other, _)| other.label != id.label).map(|(_, other)| other);
         let shared = others
             .map(|other| trace.iter().zip(other).take_while(|(own, other)| own == other).count());
-        let skipped = shared.max().filter(|it| *it < trace.len()).unwrap_or_default();
+        let skipped = shared.max().filter(|count| *count < trace.len()).unwrap_or_default();
         let line = &trace[skipped];
-        let mut callers = trace[skipped + 1..].iter().filter(|it| !it.is_package);
-        let names_table = |line: &SourceLine| self.naming_table.contains(&(label, line.clone()));
-        let caller =
-            callers.next().filter(|it| line.is_package || names_table(it) && !names_table(line));
+        let mut callers = trace[skipped + 1..].iter().filter(|caller| !caller.is_package);
+        let names_table = |line: &SourceLine| self.naming_table.contains(&(id.label, line.clone()));
+        let caller = callers
+            .next()
+            .filter(|caller| line.is_package || names_table(caller) && !names_table(line));
         [line].into_iter().chain(caller).cloned().collect()
     }
-}
-
-fn source_line(frame: &Frame) -> Option<SourceLine> {
-    let path = frame.file.as_str();
-    let package = PACKAGE_FOLDERS
-        .iter()
-        .filter_map(|it| Some(path.rsplit_once(it)?.1))
-        .min_by_key(|it| it.len());
-    let file = match package {
-        Some(package) => {
-            let lower = package.to_lowercase();
-            (!INFRASTRUCTURE.split(' ').any(|it| lower.starts_with(it)))
-                .then_some(package.to_owned())?
-        }
-        None if RUNTIME_PATHS.iter().any(|it| path.contains(it)) => return None,
-        None if RUNTIME_PREFIXES.iter().any(|it| path.starts_with(it)) => return None,
-        None => {
-            let here = fs::canonicalize(".").unwrap_or_default();
-            let relative = Path::new(path).strip_prefix(here).unwrap_or(Path::new(path));
-            relative.to_string_lossy().trim_start_matches("./").to_owned()
-        }
-    };
-    Some(SourceLine {
-        file: shorten(&file, 300),
-        line: frame.line,
-        function: frame
-            .function
-            .as_deref()
-            .filter(|it| !it.starts_with('<'))
-            .map(|it| shorten(it, 60)),
-        is_package: package.is_some(),
-    })
 }
 
 /// A model's name may lack the table's prefix and its plural.

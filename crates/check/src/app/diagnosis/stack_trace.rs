@@ -1,6 +1,12 @@
 //! Reads the stack traces that Python, Node, Ruby, PHP, Java, Go and .NET print.
 
+use std::ops::Range;
+
+use percent_encoding::percent_decode_str;
+
 const TRACEBACK: &str = "Traceback (most recent call last):";
+/// The most lines between the message of an error and its first frame.
+const MESSAGE_LINES_MAX: usize = 12;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct Frame {
@@ -63,24 +69,64 @@ pub(crate) fn has_trace(log: &str) -> bool {
     log.contains(TRACEBACK) || frames.clone().zip(frames.skip(1)).any(|(one, next)| one && next)
 }
 
-/// The frames of the trace whose error contains `marker`, the innermost first.
-pub(crate) fn frames(output: &str, marker: &str) -> Vec<Frame> {
+/// The traces of the error that contains `marker`, the likeliest first. Each begins with its
+/// innermost frame.
+pub(crate) fn traces(output: &str, marker: &str) -> Vec<Vec<Frame>> {
     // Error pages escape HTML, and JSON logs escape line breaks.
-    let replacements =
-        [("&quot;", "\""), ("\\n", "\n"), ("\\/", "/"), ("\\\"", "\""), ("&#x27;", "'")];
+    let replacements = [
+        ("&quot;", "\""),
+        ("\\n", "\n"),
+        ("\\t", "\t"),
+        ("\\/", "/"),
+        ("\\\"", "\""),
+        ("&#x27;", "'"),
+    ];
     let output =
         replacements.iter().fold(output.to_owned(), |text, (old, new)| text.replace(old, new));
-    if !output.contains(marker) {
-        return Vec::new();
-    }
-    let tracebacks: Vec<&str> = output.split(TRACEBACK).skip(1).collect();
-    if tracebacks.is_empty() {
-        return output.lines().filter_map(frame).collect();
-    }
-    let traces = tracebacks.into_iter().filter_map(|it| Some(it.split_once(marker)?.0));
-    let traces = traces.map(|it| it.lines().rev().filter_map(python_frame).collect::<Vec<_>>());
+    let tracebacks =
+        output.split(TRACEBACK).skip(1).filter_map(|text| Some(text.split_once(marker)?.0));
+    let tracebacks =
+        tracebacks.map(|text| text.lines().rev().filter_map(python_frame).collect::<Vec<_>>());
     // In a chain, the trace of the cause stops where the exception was wrapped.
-    traces.max_by_key(Vec::len).unwrap_or_default()
+    if let Some(longest) = tracebacks.max_by_key(Vec::len) {
+        return vec![longest];
+    }
+    let lines: Vec<&str> = output.lines().collect();
+    let blocks = blocks(&lines);
+    let errors = || (0..lines.len()).filter(|line| lines[*line].contains(marker));
+    let following = errors().filter_map(|error| {
+        blocks.iter().find(|(range, _)| (error..error + MESSAGE_LINES_MAX).contains(&range.start))
+    });
+    // Node prints the members of an error, such as its cause, after its trace.
+    let preceding = errors().filter_map(|error| {
+        blocks
+            .iter()
+            .rfind(|(range, _)| range.start < error)
+            .filter(|(range, _)| lines[range.end - 1].ends_with('{'))
+    });
+    following.chain(preceding).map(|(_, frames)| frames.clone()).collect()
+}
+
+/// Each run of frames, with its lines. Go, and a frame without a file, leave a line between two.
+fn blocks(lines: &[&str]) -> Vec<(Range<usize>, Vec<Frame>)> {
+    let mut blocks: Vec<(Range<usize>, Vec<Frame>)> = Vec::new();
+    for (number, frame) in
+        lines.iter().enumerate().filter_map(|(number, line)| Some((number, frame(line)?)))
+    {
+        let is_filler = |line: &&str| {
+            ["at ", "#"].iter().any(|start| line.trim_start().starts_with(start))
+                || frame.file.ends_with(".go")
+        };
+        match blocks.last_mut().filter(|(range, _)| lines[range.end..number].iter().all(is_filler))
+        {
+            Some((range, frames)) => {
+                range.end = number + 1;
+                frames.push(frame);
+            }
+            None => blocks.push((number..number + 1, vec![frame])),
+        }
+    }
+    blocks
 }
 
 fn python_frame(line: &str) -> Option<Frame> {
@@ -94,10 +140,14 @@ fn python_frame(line: &str) -> Option<Frame> {
 }
 
 fn frame(line: &str) -> Option<Frame> {
-    let line = line.trim();
+    // Rails logs the caller of every statement after an arrow, which is no part of a trace.
+    let line = Some(line.trim()).filter(|line| !line.contains('↳'))?;
     let at = |location: &str, function: Option<&str>| {
         let (file, number) = location.rsplit_once(':')?;
-        let file = file.trim_start_matches("file://").to_owned();
+        let file = file.strip_prefix("file://").map_or_else(
+            || file.to_owned(),
+            |path| percent_decode_str(path).decode_utf8_lossy().into_owned(),
+        );
         Some(Frame { file, line: number.parse().ok()?, function: function.map(str::to_owned) })
     };
     if let Some(rest) = line.strip_prefix("at ") {
@@ -108,7 +158,7 @@ fn frame(line: &str) -> Option<Frame> {
         if let Some((method, location)) = rest.split_once('(').filter(|(it, _)| !it.ends_with(' '))
         {
             // Java names only the file, so its package becomes the folder.
-            let (class, function) = method.rsplit_once('.')?;
+            let (class, function) = method.rsplit('/').next()?.rsplit_once('.')?;
             let package = class.rsplit_once('.').map(|(it, _)| it.replace('.', "/") + "/");
             return at(
                 &(package.unwrap_or_default() + location.split(')').next()?),
@@ -165,19 +215,34 @@ mod tests {
             let text =
                 |it: Frame| format!("{}:{} {}", it.file, it.line, it.function.unwrap_or_default());
             assert_eq!(
-                frames(output, "MARK").into_iter().map(text).collect::<Vec<_>>().join(", "),
+                traces(output, "MARK")
+                    .remove(0)
+                    .into_iter()
+                    .map(text)
+                    .collect::<Vec<_>>()
+                    .join(", "),
                 expected
             );
-            assert_eq!(frames(output, "another error"), []);
+            assert!(traces(output, "another error").is_empty());
         }
     }
 
     #[test]
     fn the_prefix_of_a_logger_is_no_part_of_a_path() {
         let log = "MARK\n2026-01-01T00:00:00Z pid=1 WARN: /app/job.rb:13:in `exec'\n";
-        assert_eq!(frames(log, "MARK")[0].file, "/app/job.rb");
+        assert_eq!(traces(log, "MARK")[0][0].file, "/app/job.rb");
         let log = "MARK\nrack (2.2.6) lib/rack.rb:5:in `call'\n";
-        assert_eq!(frames(log, "MARK")[0].file, "/gems/rack/lib/rack.rb");
+        assert_eq!(traces(log, "MARK")[0][0].file, "/gems/rack/lib/rack.rb");
+    }
+
+    #[test]
+    fn only_the_trace_of_the_marked_error_counts() {
+        let log = "Error: other\n    at f (/app/other.js:1:1)\n  ↳ app/a.rb:51:in `find'\nError: MARK\n  ↳ app/a.rb:51:in `find'\n    at g (file:///My%20Shop/buy.mjs:2:1)\n    at async Promise.all (index 0)\n    at h (/app/shop.js:3:1)\nError: later\n    at f (/app/other.js:1:1)\n";
+        let files: Vec<Vec<String>> = traces(log, "MARK")
+            .into_iter()
+            .map(|trace| trace.into_iter().map(|frame| frame.file).collect())
+            .collect();
+        assert_eq!(files, [["/My Shop/buy.mjs", "/app/shop.js"]]);
     }
 
     #[test]

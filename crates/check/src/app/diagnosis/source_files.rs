@@ -1,0 +1,161 @@
+//! Tells the files of the user's project from those of packages, runtimes and generated code.
+
+use std::{fs, path::Path};
+
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    app::{diagnosis::stack_trace::Frame, project::text_file},
+    engine::text::shorten,
+};
+
+/// The folders of installed packages.
+const PACKAGE_FOLDERS: [&str; 7] = [
+    "/site-packages/",
+    "/dist-packages/",
+    "/node_modules/",
+    "/gems/",
+    "/vendor/",
+    "/usr/share/php/",
+    "/usr/share/nodejs/",
+];
+/// Parts of the paths of runtimes.
+const RUNTIME_PATHS: [&str; 6] =
+    ["/lib/python", "/lib/ruby/", "/usr/lib/", "/go/src/", "/pkg/mod/", "/libexec/src/"];
+/// Drivers, ORMs, frameworks and queues, which only pass statements on. `*` ends a prefix.
+const INFRASTRUCTURE: &str = ".prisma @mikro-orm @nestjs @prisma actioncable actionpack activejob activemodel activerecord \
+    activesupport aiohttp aiomysql amqp anyio asgiref asyncpg better-call billiard body-parser bullmq celery click django doctrine \
+    drizzle-orm express fastapi fastify flask flask_sqlalchemy graphql gunicorn httpcore httpx illuminate ioredis knex kombu kysely \
+    laravel mariadb mysql* objection peewee pg pg-* postgres predis psycopg* puma pymysql rack rack-* railties redis redis-* requests \
+    rest_framework router rxjs sequel sequelize sidekiq sqlalchemy sqlmodel starlette stripe symfony tortoise trilogy typeorm urllib3 \
+    uvicorn webrick werkzeug";
+/// Where Maven and Gradle keep the sources that a JVM names by their package.
+const JVM_SOURCES: [&str; 4] = ["src/main/*", "*/src/main/*", "*/*/src/main/*", "src"];
+/// How many lines at the start of a file may say that it is generated.
+const HEADER_LINES: usize = 5;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct SourceLine {
+    /// Relative to the working directory, or to the folder of packages.
+    pub file: String,
+    pub line: u32,
+    pub function: Option<String>,
+    /// Whether it is in an installed package, or elsewhere outside the project.
+    pub is_package: bool,
+}
+
+/// `None` for a frame of infrastructure, and for a file that does not exist.
+pub(super) fn source_line(frame: &Frame) -> Option<SourceLine> {
+    let root = fs::canonicalize(".").unwrap_or_default();
+    let (file, is_package) = locate(&frame.file, &root)?;
+    Some(SourceLine {
+        file: shorten(&file, 300),
+        line: frame.line,
+        function: frame
+            .function
+            .as_deref()
+            .filter(|name| !name.starts_with('<'))
+            .map(|name| shorten(name, 60)),
+        is_package,
+    })
+}
+
+fn locate(path: &str, root: &Path) -> Option<(String, bool)> {
+    let relative = Path::new(path)
+        .strip_prefix(root)
+        .map_or_else(|_| path.to_owned(), |rest| rest.to_string_lossy().into_owned());
+    // The project itself may lie in a folder named `vendor`.
+    let rooted = format!("/{}", relative.trim_start_matches("./"));
+    if let Some(package) = PACKAGE_FOLDERS
+        .iter()
+        .filter_map(|folder| Some(rooted.rsplit_once(folder)?.1))
+        .min_by_key(|rest| rest.len())
+    {
+        return (!is_infrastructure(package)).then(|| (package.to_owned(), true));
+    }
+    let is_outside = Path::new(&relative).is_absolute();
+    if is_outside && RUNTIME_PATHS.iter().any(|part| path.contains(part)) {
+        return None;
+    }
+    let pattern = |folder| {
+        format!(
+            "{}/{folder}/{}",
+            glob::Pattern::escape(&root.to_string_lossy()),
+            glob::Pattern::escape(path)
+        )
+    };
+    let mut by_package = JVM_SOURCES
+        .into_iter()
+        .filter(|_| !is_outside)
+        .filter_map(|folder| glob::glob(&pattern(folder)).ok())
+        .flatten()
+        .flatten();
+    let file =
+        Some(root.join(&relative)).filter(|file| file.is_file()).or_else(|| by_package.next())?;
+    let file = fs::canonicalize(file).ok().filter(|file| !is_generated(file))?;
+    let own = file.strip_prefix(root).ok();
+    Some((own.unwrap_or(&file).to_string_lossy().into_owned(), own.is_none()))
+}
+
+/// `path` begins with the name of its package, which for a gem ends with its version.
+fn is_infrastructure(path: &str) -> bool {
+    let folder = path.split('/').next().unwrap_or_default().to_lowercase();
+    let words = folder
+        .trim_end_matches(".py")
+        .split('-')
+        .take_while(|word| !word.starts_with(|it: char| it.is_ascii_digit()));
+    let name = words.collect::<Vec<_>>().join("-");
+    INFRASTRUCTURE.split_whitespace().any(|known| {
+        known.strip_suffix('*').map_or(name == known, |prefix| name.starts_with(prefix))
+    })
+}
+
+fn is_generated(file: &Path) -> bool {
+    let text = text_file::read(&file.to_string_lossy());
+    let header = text
+        .lines()
+        .take(HEADER_LINES)
+        .map(|line| shorten(line, 300))
+        .collect::<String>()
+        .to_lowercase();
+    header.contains("@generated") || header.contains("generated") && header.contains("do not edit")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_is_a_real_file_of_the_project_or_names_its_package() {
+        let folder = tempfile::tempdir().unwrap();
+        let root = fs::canonicalize(folder.path()).unwrap().join("vendor/shop");
+        for (file, text) in [
+            ("app.js", ""),
+            ("api/src/main/java/org/example/Shop.java", ""),
+            ("client/runtime.js", "/* Code generated by Prisma. Do not edit. */"),
+        ] {
+            fs::create_dir_all(root.join(file).parent().unwrap()).unwrap();
+            fs::write(root.join(file), text).unwrap();
+        }
+        let absolute = root.join("app.js").to_string_lossy().into_owned();
+        for (path, expected) in [
+            (&*absolute, Some(("app.js", false))),
+            ("./app.js", Some(("app.js", false))),
+            ("org/example/Shop.java", Some(("api/src/main/java/org/example/Shop.java", false))),
+            ("/v/site-packages/fastapi_users/manager.py", Some(("fastapi_users/manager.py", true))),
+            ("vendor/acme/cart/Cart.php", Some(("acme/cart/Cart.php", true))),
+            ("/v/site-packages/fastapi/routing.py", None),
+            ("/v/gems/activerecord-7.1.0/lib/base.rb", None),
+            ("org/postgresql/Query.java", None),
+            ("client/runtime.js", None),
+            ("node:internal/process", None),
+        ] {
+            let found = locate(path, &root);
+            assert_eq!(
+                found.as_ref().map(|(file, is_package)| (file.as_str(), *is_package)),
+                expected,
+                "{path}"
+            );
+        }
+    }
+}
