@@ -1,5 +1,6 @@
 //! What the user asks for: the flags, `locklab.toml`, and the commands that write a first project.
 
+pub(crate) mod accepted;
 pub(crate) mod cli_flags;
 pub(crate) mod example;
 pub(crate) mod ignored_data;
@@ -9,3 +10,4 @@ pub(crate) mod server_url;
 pub(crate) mod settings;
 pub(crate) mod text_file;
 mod toml_file;
+mod toml_text;

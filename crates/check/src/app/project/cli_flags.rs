@@ -137,6 +137,10 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "VERDICTS", value_delimiter = ',')]
     pub(crate) allow: Vec<Verdict>,
 
+    /// Add the findings to locklab-accepted.toml, so that only new ones fail later checks
+    #[arg(long, conflicts_with = "replay")]
+    pub(crate) accept: bool,
+
     /// Also print each finding's whole schedule, and everything about the scope of the check
     #[arg(long)]
     pub(crate) details: bool,

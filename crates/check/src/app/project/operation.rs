@@ -18,6 +18,24 @@ pub(crate) struct Operation {
     pub success: Option<SuccessRule>,
 }
 
+impl Operation {
+    pub(crate) fn is_request(&self) -> bool {
+        matches!(self.action, Action::Request(_))
+    }
+
+    pub(crate) fn is_same_for_both_buyers(&self) -> bool {
+        // Each text of a request is in its debug form.
+        self.is_request()
+            && self.prepare.is_none()
+            && !format!("{:?}", self.action).contains("BUYER")
+    }
+
+    /// The name by which `--only` and accepted findings know it.
+    pub(crate) fn route(&self) -> Option<&str> {
+        self.name.as_deref()
+    }
+}
+
 /// What the response of a success has.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Deserialize)]
 #[serde(

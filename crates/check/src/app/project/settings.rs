@@ -7,6 +7,7 @@ use tokio::time::Duration;
 use crate::app::{
     judge::verdict::{Severity, Verdict},
     project::{
+        accepted::{self, AcceptedEntry, Fingerprint},
         cli_flags::CheckAppArgs,
         operation::{Action, Operation},
         server_url::ServerUrl,
@@ -30,12 +31,17 @@ pub struct Project {
     pub(crate) setup_inputs: Vec<glob::Pattern>,
     pub(crate) serve: Option<OsString>,
     pub(crate) worker: Option<OsString>,
-    pub(crate) operations: Vec<Operation>,
+    operations: Vec<Operation>,
     pub(crate) ignore: Vec<String>,
     pub(crate) invariants: Vec<String>,
     pub(crate) stub_replies: Arc<[StubReply]>,
     pub(crate) is_strict: bool,
     pub(crate) allowed: Vec<Verdict>,
+    pub(crate) accepted: Vec<AcceptedEntry>,
+    /// Whether every finding is accepted, and added to the file.
+    pub(crate) accepts_all: bool,
+    /// Whether only some of the operations are checked.
+    pub(crate) is_filtered: bool,
     pub(crate) shows_details: bool,
     pub(crate) replay: Option<Replay>,
     pub(crate) budget: Budget,
@@ -120,6 +126,9 @@ impl Project {
             stub_replies: args.stub_reply.iter().cloned().chain(replies).collect(),
             is_strict: args.strict || file.strict,
             allowed: [&file.allow[..], &args.allow].concat(),
+            accepted: accepted::read()?,
+            accepts_all: args.accept,
+            is_filtered: !args.only.is_empty() || args.replay.is_some(),
             shows_details: args.details,
             replay: args.replay.clone(),
             budget: Budget {
@@ -132,6 +141,14 @@ impl Project {
             patience: args.patience,
             runs_file: args.save_runs.clone(),
         })
+    }
+
+    pub(crate) fn operations(&self) -> &[Operation] {
+        &self.operations
+    }
+
+    pub(crate) fn accepted_entry(&self, finding: &Fingerprint) -> Option<&AcceptedEntry> {
+        self.accepted.iter().find(|entry| entry.fingerprint.covers(finding))
     }
 
     pub(crate) fn severity(&self, verdict: Verdict) -> Severity {

@@ -1,14 +1,6 @@
 //! Reads `locklab.toml`.
 
-use std::{
-    collections::BTreeMap,
-    fmt::Display,
-    fs::File,
-    io::{self, Read},
-    num::NonZeroU16,
-    ops::Range,
-    str::FromStr,
-};
+use std::{collections::BTreeMap, fmt::Display, num::NonZeroU16, ops::Range, str::FromStr};
 
 use hyper::{
     Method,
@@ -18,21 +10,18 @@ use serde::{Deserialize, Deserializer, de};
 use serde_json::Value;
 use toml::Spanned;
 
-use crate::{
-    app::{
-        judge::verdict::Verdict,
-        project::{
-            cli_flags::JOBS_MAX,
-            operation::{Action, Operation, RequestTemplate, SuccessRule},
-        },
-        proxy::stub::StubReply,
-        statement::dialect::Dialect,
+use crate::app::{
+    judge::verdict::Verdict,
+    project::{
+        cli_flags::JOBS_MAX,
+        operation::{Action, Operation, RequestTemplate, SuccessRule},
+        toml_text,
     },
-    engine::text::shorten,
+    proxy::stub::StubReply,
+    statement::dialect::Dialect,
 };
 
 pub(super) const NAME: &str = "locklab.toml";
-const SIZE_MAX: u64 = 1 << 20;
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
@@ -87,46 +76,18 @@ struct Mistake(Range<usize>, String);
 
 /// The file in the working directory, and its operations in the order in which it has them.
 pub(super) fn read() -> Result<(ProjectFile, Vec<Operation>), String> {
-    let mut bytes = Vec::new();
-    match File::open(NAME).and_then(|file| file.take(SIZE_MAX + 1).read_to_end(&mut bytes)) {
-        Ok(size) if size as u64 > SIZE_MAX => Err(format!("{NAME} is larger than 1 MiB")),
-        Ok(_) => parse(&decode(&bytes)?),
-        Err(error) if error.kind() == io::ErrorKind::NotFound => Err(format!(
+    let text = toml_text::read(NAME)?.ok_or_else(|| {
+        format!(
             "there is no {NAME} in this folder, and no command. Run `locklab check-app --init` to \
-             write that file, or pass --setup 'CMD' -- COMMAND"
-        )),
-        Err(error) => Err(format!("cannot read {NAME}: {error}")),
-    }
-}
-
-/// PowerShell writes UTF-16 with a byte order mark.
-fn decode(bytes: &[u8]) -> Result<String, String> {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = rest.as_chunks().0.iter().copied().map(unit).collect();
-        String::from_utf16_lossy(&units)
-    };
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        _ => str::from_utf8(bytes).map(str::to_owned).map_err(|error| {
-            let line = bytes[..error.valid_up_to()].split(|it| *it == b'\n').count();
-            format!("{NAME}, line {line}: the text is not UTF-8. Save the file as UTF-8")
-        })?,
-    };
-    // A carriage return in a multi-line command would reach the shell.
-    Ok(text.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n"))
+     write that file, or pass --setup 'CMD' -- COMMAND"
+        )
+    })?;
+    parse(&text)
 }
 
 fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
-    let locate = |Mistake(span, cause)| {
-        let number = text.as_bytes()[..span.start.min(text.len())].split(|it| *it == b'\n').count();
-        let line = shorten(text.lines().nth(number - 1).unwrap_or_default(), 100);
-        format!("{NAME}, line {number}: {}\n  {line}", shorten(&cause, 500))
-    };
-    let mut file: ProjectFile = toml::from_str(text).map_err(|error: toml::de::Error| {
-        let cause = error.message().replace("unknown field", "unknown key");
-        locate(Mistake(error.span().unwrap_or_default(), cause))
-    })?;
+    let locate = |Mistake(span, cause)| toml_text::locate(NAME, text, span.start, &cause);
+    let mut file: ProjectFile = toml_text::parse(NAME, text)?;
     let mut tables: Vec<_> = std::mem::take(&mut file.operations).into_iter().collect();
     tables.sort_by_key(|(name, _)| name.span().start);
     if tables.is_empty() {
@@ -228,14 +189,16 @@ mod tests {
         let windows = format!("\u{feff}{}", SAMPLE.replace('\n', "\r\n"));
         let utf16: Vec<u8> = windows.encode_utf16().flat_map(u16::to_le_bytes).collect();
         for bytes in [SAMPLE.as_bytes(), windows.as_bytes(), &utf16] {
-            let (file, operations) = parse(&decode(bytes).unwrap()).unwrap();
+            let (file, operations) = parse(&toml_text::decode(NAME, bytes).unwrap()).unwrap();
             assert_eq!(file.setup.unwrap(), "a\nb");
             let actions: Vec<String> = operations.iter().map(|it| it.action.display()).collect();
             assert_eq!(actions, ["POST /pay", "é"]);
             assert!(operations[1].is_idempotent);
         }
         assert!(
-            decode(b"a = 1\nb = '\xe9'").unwrap_err().contains("line 2: the text is not UTF-8")
+            toml_text::decode(NAME, b"a = 1\nb = '\xe9'")
+                .unwrap_err()
+                .contains("line 2: the text is not UTF-8")
         );
     }
 

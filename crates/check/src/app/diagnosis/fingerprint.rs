@@ -1,0 +1,84 @@
+//! Describes a finding without lines, ids and values, so that the user can accept it.
+
+use crate::{
+    app::{
+        diagnosis::anomaly::Diagnosis,
+        judge::{comparison::record::Source, verdict_rules::Harm},
+        project::accepted::Fingerprint,
+        run::{cast::Cast, history::Run},
+        statement::{
+            parsed::Statement,
+            reply::{Conflict, Reply},
+        },
+    },
+    engine::text::shorten,
+};
+
+pub(crate) fn of(harm: &Harm, run: &Run, diagnosis: &Diagnosis, cast: &Cast<'_>) -> Fingerprint {
+    let subjects = harm.differences.iter().flat_map(|difference| match difference.source {
+        Source::Reply => vec!["reply".to_owned()],
+        Source::Redis => vec![without_ids(&difference.name)],
+        _ => difference.subjects(),
+    });
+    Fingerprint {
+        operations: cast.routes(),
+        verdict: harm.verdict,
+        differences: subjects.collect(),
+        statements: diagnosis
+            .conflicting_steps()
+            .into_iter()
+            .map(|step| summary(&run.steps[step].statement))
+            .collect(),
+        error: error(run),
+    }
+}
+
+/// For example, `UPDATE orders` or `redis SET`.
+fn summary(statement: &Statement) -> String {
+    if let Some(name) = statement.call_name() {
+        return name.to_owned();
+    }
+    if let Some((command, key)) = statement.commands.first() {
+        // A client first sends a script, and later only its hash.
+        let command = if statement.is_script() { "EVAL" } else { command };
+        return format!("redis {command} {}", without_ids(&String::from_utf8_lossy(key)));
+    }
+    let verb = statement
+        .text
+        .split(|it: char| !it.is_alphabetic())
+        .find(|word| !word.is_empty())
+        .unwrap_or_default()
+        .to_uppercase();
+    let tables = statement
+        .target
+        .clone()
+        .unwrap_or_else(|| Vec::from_iter(statement.tables.clone()).join(", "));
+    format!("{verb} {tables}").trim_end().to_owned()
+}
+
+/// A key with `*` for each part that has a digit.
+fn without_ids(key: &str) -> String {
+    let parts = key
+        .split(':')
+        .map(|part| if part.contains(|it: char| it.is_ascii_digit()) { "*" } else { part });
+    shorten(&parts.collect::<Vec<_>>().join(":"), 100)
+}
+
+fn error(run: &Run) -> Option<String> {
+    let (role, error) = run.outcome.errors.last_key_value()?;
+    let cause = run.steps_of(*role).rev().find_map(|step| match &step.reply {
+        Reply::Error { message, conflict: Some(Conflict::Constraint) } => {
+            Some(format!(" after a violation of {}", constraint(message)))
+        }
+        reply => reply.conflict().map(|conflict| format!(" after {conflict}")),
+    });
+    Some(format!("{error}{}", cause.unwrap_or_default()))
+}
+
+/// The quoted name that follows the word `constraint`, or in MySQL `key`.
+fn constraint(message: &str) -> &str {
+    let rest = ["constraint \"", "CONSTRAINT `", "for key '"]
+        .iter()
+        .find_map(|start| Some(message.rsplit_once(start)?.1));
+    rest.and_then(|rest| rest.split(['"', '`', '\'']).next()).unwrap_or("a constraint")
+}

@@ -1,0 +1,189 @@
+//! `locklab-accepted.toml`: the findings that the user knows of, and that do not fail the check.
+
+use std::{collections::BTreeSet, fs, io::Write, path::Path};
+
+use serde::Deserialize;
+use toml::Spanned;
+
+use crate::{
+    app::{judge::verdict::Verdict, project::toml_text},
+    engine::text::shorten,
+};
+
+pub(crate) const NAME: &str = "locklab-accepted.toml";
+
+const HEADER: &str = "\
+# The findings of `locklab check-app` that do not fail the check. `--accept` adds to this file.
+# Say in `reason` why each one may stay. To make one fail again, delete its entry.
+";
+
+/// What identifies a finding when its code moves, and its ids change.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) struct Fingerprint {
+    /// Empty for the command line's operation.
+    pub operations: BTreeSet<String>,
+    pub verdict: Verdict,
+    /// The tables, columns, keys and calls that differ.
+    pub differences: BTreeSet<String>,
+    /// The verb and the table of each conflicting statement.
+    pub statements: BTreeSet<String>,
+    /// The class of an unhandled error, and the constraint behind it.
+    pub error: Option<String>,
+}
+
+impl Fingerprint {
+    /// Whether `other` is this finding, and has not grown.
+    pub(crate) fn covers(&self, other: &Self) -> bool {
+        (&self.operations, self.verdict, &self.error)
+            == (&other.operations, other.verdict, &other.error)
+            && other.differences.is_subset(&self.differences)
+            && other.statements == self.statements
+    }
+}
+
+#[derive(Debug)]
+pub(crate) struct AcceptedEntry {
+    pub fingerprint: Fingerprint,
+    pub reason: String,
+    pub line: usize,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields)]
+struct AcceptedFile {
+    #[serde(default)]
+    finding: Vec<Spanned<EntryTable>>,
+}
+
+#[derive(Deserialize)]
+#[serde(deny_unknown_fields, expecting = "a table that begins with [[finding]]")]
+struct EntryTable {
+    #[serde(default)]
+    reason: String,
+    #[serde(default)]
+    operations: BTreeSet<String>,
+    verdict: Verdict,
+    differences: BTreeSet<String>,
+    statements: BTreeSet<String>,
+    error: Option<String>,
+}
+
+/// The entries of the file in the working directory, if there is one.
+pub(super) fn read() -> Result<Vec<AcceptedEntry>, String> {
+    parse(&toml_text::read(NAME)?.unwrap_or_default())
+}
+
+fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
+    let file: AcceptedFile = toml_text::parse(NAME, text)?;
+    let entry = |table: Spanned<EntryTable>| {
+        let line = toml_text::line_number(text, table.span().start);
+        let EntryTable { reason, operations, verdict, differences, statements, error } =
+            table.into_inner();
+        AcceptedEntry {
+            fingerprint: Fingerprint { operations, verdict, differences, statements, error },
+            reason,
+            line,
+        }
+    };
+    Ok(file.finding.into_iter().map(entry).collect())
+}
+
+/// Appends an entry for each finding, after its title as a comment. The rest of the file stays as
+/// the user wrote it.
+pub(crate) fn add(findings: &[(Fingerprint, String)]) -> Result<(), String> {
+    let old = toml_text::read(NAME)?;
+    let mut text = extended(old.as_deref().unwrap_or(HEADER), findings)?;
+    if fs::read(NAME).is_ok_and(|bytes| bytes.contains(&b'\r')) {
+        text = text.replace('\n', "\r\n");
+    }
+    // A rename, so that an interruption cannot cost the user's reasons.
+    let write = || {
+        let Ok(path) = fs::canonicalize(NAME) else { return fs::write(NAME, &text) };
+        let mut file = tempfile::NamedTempFile::new_in(path.parent().unwrap_or(Path::new(".")))?;
+        file.write_all(text.as_bytes())?;
+        file.as_file().set_permissions(path.metadata()?.permissions())?;
+        file.persist(path).map(drop).map_err(|error| error.error)
+    };
+    write()
+        .map_err(|error| format!("cannot write {NAME}: {error}. Make it and its folder writable"))
+}
+
+fn extended(old: &str, findings: &[(Fingerprint, String)]) -> Result<String, String> {
+    // A JSON string is also a TOML string, except for this one character.
+    let string =
+        |text: &str| serde_json::Value::from(text).to_string().replace('\u{7f}', "\\u007f");
+    let array = |items: &BTreeSet<String>| {
+        format!("[{}]", items.iter().map(|item| string(item)).collect::<Vec<_>>().join(", "))
+    };
+    let mut text = format!("{}\n", old.trim_end_matches('\n'));
+    for (Fingerprint { operations, verdict, differences, statements, error }, title) in findings {
+        text += &format!("\n# {}\n[[finding]]\nreason = \"\"\n", shorten(title, 300));
+        text.extend(
+            (!operations.is_empty()).then(|| format!("operations = {}\n", array(operations))),
+        );
+        text += &format!(
+            "verdict = \"{verdict}\"\ndifferences = {}\nstatements = {}\n",
+            array(differences),
+            array(statements)
+        );
+        text.extend(error.iter().map(|error| format!("error = {}\n", string(error))));
+    }
+    parse(&text).map_err(|_| {
+        format!("cannot add to {NAME}. Begin each of its entries with a line [[finding]]")
+    })?;
+    Ok(text)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn fingerprint(differences: &[&str], statements: &[&str]) -> Fingerprint {
+        let set = |items: &[&str]| items.iter().map(|item| (*item).to_owned()).collect();
+        Fingerprint {
+            operations: set(&["POST /\"a\""]),
+            verdict: Verdict::Race,
+            differences: set(differences),
+            statements: set(statements),
+            error: None,
+        }
+    }
+
+    #[test]
+    fn adding_keeps_reasons_and_comments() {
+        let first =
+            extended(HEADER, &[(fingerprint(&["a.n"], &["SELECT a"]), "Race:\nline".to_owned())])
+                .unwrap();
+        let edited =
+            first.replace("reason = \"\"", "reason = \"views only\" # ask finance") + "# the end";
+        let second = extended(&edited, &[(fingerprint(&["b"], &[]), String::new())]).unwrap();
+        assert!(second.starts_with(&edited), "{second}");
+        let entries = parse(&second).unwrap();
+        assert_eq!((entries.len(), &*entries[0].reason, entries[0].line), (2, "views only", 5));
+        assert_eq!(entries[0].fingerprint, fingerprint(&["a.n"], &["SELECT a"]));
+    }
+
+    #[test]
+    fn an_entry_does_not_cover_a_finding_that_has_grown_or_has_other_statements() {
+        let entry = fingerprint(&["a.n", "b"], &["SELECT a", "UPDATE a"]);
+        assert!(entry.covers(&fingerprint(&["a.n"], &["SELECT a", "UPDATE a"])));
+        assert!(!entry.covers(&fingerprint(&["a.m", "a.n"], &["SELECT a", "UPDATE a"])));
+        assert!(!entry.covers(&fingerprint(&["a.n"], &["SELECT c", "UPDATE a"])));
+    }
+
+    #[test]
+    fn a_damaged_file_gets_its_line_and_the_cause() {
+        for (text, expected) in [
+            ("[[finding]]\nverdict = \"rase\"\n", "line 2: unknown variant `rase`"),
+            (
+                "\n[[finding]]\nverdict = \"race\"\nstatements = []\n",
+                "line 2: missing key `differences`",
+            ),
+            ("[[finding]]\nreason = \"a\"\nresaon = \"b\"\n", "line 3: unknown key `resaon`"),
+            ("[[finding]]\n<<<<<<< HEAD\n", "line 2: "),
+        ] {
+            let error = parse(text).unwrap_err();
+            assert!(error.starts_with(&format!("{NAME}, {expected}")), "{error}");
+        }
+    }
+}
