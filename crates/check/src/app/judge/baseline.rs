@@ -1,9 +1,10 @@
 //! The serial runs of a pair, which define its correct outcomes, and what they say about a schedule.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, mem};
 
 use crate::app::{
     judge::{
+        comparison::difference::Difference,
         evidence::{Entry, Evidence, Examination},
         excuse::{self, Excuse},
         observation,
@@ -11,12 +12,13 @@ use crate::app::{
         repeatability, success,
         verdict::Verdict,
         verdict_rules::{Harm, Judge},
+        worker_names::WorkerNames,
     },
     project::ignored_data::Ignored,
     run::{
         cast::Cast,
         history::Run,
-        ids::Role,
+        ids::{Role, Slot},
         plan::{FaultKind, Plan},
         step::Step,
     },
@@ -25,21 +27,27 @@ use crate::app::{
 pub(crate) struct Baseline<'a> {
     pub cast: Cast<'a>,
     pub ignored: Ignored,
-    /// The first run of each order: A first, B first, A alone, B alone, and any others.
+    /// The first run of each order so far: A first, B first, and any others.
     pub serial: Vec<Run>,
     pub judge: Judge,
     /// Whether the schedules in which B starts mirror those in which A does.
     pub is_symmetric: bool,
     /// Whether one schedule can pass in one run and fail in the next.
     pub order_varies: bool,
-    /// Whether the operations store no time, so that their pace cannot change an outcome.
-    pub is_clock_free: bool,
+    /// Whether two runs have shown that no statement carries a clock reading.
+    pub sends_no_time: bool,
     /// The orders that were repeated at other paces, to see what a clock or chance can do.
     pub varied: BTreeSet<Plan>,
     /// Whether the orders of whole requests are among the references.
     pub has_request_orders: bool,
     /// Kept only for `--save-runs`.
     pub evidence: Option<Evidence>,
+}
+
+/// The findings of a pair so far.
+pub(crate) trait Known {
+    /// Whether a harm of a run adds nothing to them.
+    fn includes(&self, harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> bool;
 }
 
 pub(crate) enum Confirmation {
@@ -52,7 +60,7 @@ pub(crate) enum Confirmation {
 }
 
 impl<'a> Baseline<'a> {
-    /// `serial` ends with a repeat of its first run.
+    /// `serial` may end with a repeat of its first run.
     pub(crate) fn new(
         mut cast: Cast<'a>,
         ignored: Ignored,
@@ -67,11 +75,16 @@ impl<'a> Baseline<'a> {
             observation::observe(run, &cast, &ignored);
             judge.add(&run.plan, &run.outcome);
         }
-        let repeat = serial.pop();
-        let is_clock_free = !judge.references.iter().any(|it| it.pattern.has_time())
-            && repeat.as_ref().is_some_and(|it| repeatability::sends_no_time(&serial[0], it));
-        let is_symmetric = cast.has_one_operation()
-            && repeat.is_some_and(|it| repeatability::is_symmetric(&serial[0], &it, &serial[1]));
+        let first_plan = serial[0].plan.clone();
+        let repeat = serial.pop_if(|last| last.plan == first_plan);
+        let sends_no_time =
+            repeat.as_ref().is_some_and(|repeat| repeatability::sends_no_time(&serial[0], repeat));
+        let is_mirrored = repeatability::is_symmetric(
+            &serial[0],
+            repeat.as_ref().unwrap_or(&serial[0]),
+            &serial[1],
+        );
+        let is_symmetric = cast.has_one_operation() && (is_mirrored || cast.is_identical());
         Self {
             cast,
             ignored,
@@ -79,7 +92,7 @@ impl<'a> Baseline<'a> {
             judge,
             is_symmetric,
             order_varies,
-            is_clock_free,
+            sends_no_time,
             varied: BTreeSet::new(),
             has_request_orders: false,
             evidence,
@@ -91,16 +104,80 @@ impl<'a> Baseline<'a> {
         &self.serial[usize::from(role == Role::B)]
     }
 
+    /// The run of an operation alone, if there has been one. Otherwise, the run in which it comes first.
     pub(crate) fn alone(&self, role: Role) -> &Run {
-        &self.serial[2 + usize::from(role == Role::B)]
+        let plan = self.cast.alone(role);
+        self.serial.iter().find(|run| run.plan == plan).unwrap_or(self.starting_with(role))
+    }
+
+    /// Whether the operations store no time, so that their pace cannot change an outcome.
+    pub(crate) fn is_clock_free(&self) -> bool {
+        self.sends_no_time && !self.stores_time()
+    }
+
+    pub(crate) fn stores_time(&self) -> bool {
+        self.judge.references.iter().any(|reference| reference.pattern.has_time())
+    }
+
+    /// The serial orders that have not run yet, and that could end as this run did.
+    pub(crate) fn missing_orders(&self, run: &Run) -> Vec<Plan> {
+        let Self { cast, .. } = self;
+        let Outcome { succeeded, skipped, .. } = &run.outcome;
+        let active = succeeded - skipped;
+        let mut plans = Vec::new();
+        if run
+            .steps
+            .iter()
+            .any(|step| step.slot == Slot::Worker2 && !step.is_poll && step.has_effect())
+        {
+            plans.push(Plan { swaps_workers: true, ..cast.starting_with(Role::A) });
+        }
+        if active.len() < 2 {
+            let candidates = Role::OPERATIONS
+                .into_iter()
+                .filter(|role| active.is_empty() || active.contains(role));
+            plans.extend(candidates.map(|role| cast.alone(role)));
+        }
+        if cast.has_workers {
+            plans.extend(Role::OPERATIONS.map(|first| cast.order(&[first, first.other()], 2)));
+        }
+        if active.is_empty() && cast.has_prepare() {
+            plans.push(Plan::serial(&[]));
+        }
+        plans.retain(|plan| self.serial.iter().all(|run| run.plan != *plan));
+        plans
     }
 
     /// Accepts the outcome of another run without concurrency as correct.
-    pub(crate) fn add_reference(&mut self, run: Run) {
-        self.judge.add(&run.plan, &run.outcome);
+    pub(crate) fn add_reference(&mut self, mut run: Run) {
         if let Some(evidence) = &mut self.evidence {
-            evidence.entries.push(Entry::Reference(run));
+            evidence.entries.push(Entry::Reference(run.clone()));
         }
+        let mut plan = run.plan.clone();
+        if mem::take(&mut plan.swaps_workers) {
+            self.cast.worker_names = WorkerNames::learn(&self.serial, &run);
+            observation::observe(&mut run, &self.cast, &self.ignored);
+        }
+        self.judge.add(&plan, &run.outcome);
+        match self.serial.iter().find(|first| first.plan == run.plan) {
+            Some(first) => {
+                self.sends_no_time |=
+                    run.endings.len() == 2 && repeatability::sends_no_time(first, &run);
+            }
+            None if plan.pauses.is_empty() => self.serial.push(run),
+            None => {}
+        }
+    }
+
+    /// Notes whether a run shows that an operation sends its writes in varying order. Returns whether
+    /// that is new.
+    pub(crate) fn learn_order(&mut self, run: &Run) -> bool {
+        let is_new = !self.order_varies && repeatability::order_varies(&[&self.serial[0], run]);
+        self.order_varies |= is_new;
+        if let Some(evidence) = &mut self.evidence {
+            evidence.order_varies = self.order_varies;
+        }
+        is_new
     }
 
     /// What is wrong with a run, as far as the serial runs so far can tell.
@@ -115,6 +192,7 @@ impl<'a> Baseline<'a> {
             let retry = self.judge.judge_retry(&run.outcome, run.fault.is_some());
             return Vec::from_iter(retry.or_else(|| harms.into_iter().find(is_invariant)));
         }
+        harms.retain(|harm| !self.is_session_write(harm, run));
         // An invariant that is allowed must not hide a verdict that is not.
         if harms.iter().any(is_invariant) && self.cast.project.allowed.contains(&Verdict::Invariant)
         {
@@ -122,6 +200,14 @@ impl<'a> Baseline<'a> {
                 .splice(..0, self.judge.judge(&Outcome { violation: None, ..run.outcome.clone() }));
         }
         harms
+    }
+
+    fn is_session_write(&self, harm: &Harm, run: &Run) -> bool {
+        let is_session =
+            |difference: &Difference| excuse::is_session_write(difference, run, &self.serial);
+        harm.verdict == Verdict::Leftover
+            && !harm.differences.is_empty()
+            && harm.differences.iter().all(is_session)
     }
 
     /// The tables that a run has changed, and the outside calls that it has made.
@@ -143,10 +229,10 @@ impl<'a> Baseline<'a> {
             && excuse::recur_alone(&self.judge.new_errors(&run.outcome), controls)
     }
 
-    /// The harms of a run that the `known` ones do not include.
-    pub(crate) fn new_harms(&self, run: &Run, known: &[&Harm]) -> Vec<Harm> {
+    /// The harms of a run that are not known yet.
+    pub(crate) fn new_harms(&self, run: &Run, known: &dyn Known) -> Vec<Harm> {
         let mut harms = self.harms(run);
-        harms.retain(|harm| !harm.is_covered_by(known.iter().copied()));
+        harms.retain(|harm| !known.includes(harm, run, self));
         harms
     }
 
@@ -161,11 +247,19 @@ impl<'a> Baseline<'a> {
         replays.iter().filter(|replay| self.shows_again(harm, replay)).count() >= needed
     }
 
-    pub(crate) fn confirm(&self, examination: &Examination, known: &[&Harm]) -> Confirmation {
+    pub(crate) fn confirm(&self, examination: &Examination, known: &dyn Known) -> Confirmation {
         let Examination { run, replays, controls, has_late_job, .. } = examination;
         let mut harms = self.harms(run);
         if harms.is_empty() {
             return Confirmation::Cleared(match run.fault {
+                _ if self
+                    .judge
+                    .judge(&run.outcome)
+                    .iter()
+                    .any(|harm| self.is_session_write(harm, run)) =>
+                {
+                    Some(Excuse::SessionWrite)
+                }
                 _ if !run.plan.pauses.is_empty() => Excuse::of(&self.judge, run),
                 Some(fault) if fault.kind != FaultKind::WriteError => {
                     Excuse::of_retry(self.alone(Role::A), run)
@@ -173,7 +267,7 @@ impl<'a> Baseline<'a> {
                 _ => None,
             });
         }
-        harms.retain(|harm| !harm.is_covered_by(known.iter().copied()));
+        harms.retain(|harm| !known.includes(harm, run, self));
         let Some(worst) = harms.first() else { return Confirmation::Known };
         if self.is_pause_timeout(worst, run, controls) {
             Confirmation::Cleared(Some(Excuse::PauseTimeout))
@@ -191,7 +285,8 @@ impl<'a> Baseline<'a> {
     /// Whether a race could leave a trace.
     pub(crate) fn has_effects(&self) -> bool {
         // Two operations may cancel each other out, so the runs of one count too.
-        let mut outcomes = self.serial.iter().take(4).map(|it| &it.outcome);
+        let mut outcomes =
+            self.serial.iter().filter(|run| !run.plan.order.is_empty()).map(|run| &run.outcome);
         outcomes.any(|it| it.effects().next().is_some() || !it.keys.is_empty())
     }
 }

@@ -78,19 +78,19 @@ impl Evidence {
     }
 
     pub(crate) fn runs_mut(&mut self) -> Vec<&mut Run> {
-        let mut runs = Vec::from_iter(&mut self.serial);
-        for entry in &mut self.entries {
-            match entry {
-                Entry::Reference(run) => runs.push(run),
-                Entry::Schedule(Examination { run, replays, controls, .. }) => {
-                    runs.extend(controls);
-                    runs.push(run);
-                    runs.extend(replays);
-                }
-                Entry::Orders => {}
+        self.serial.iter_mut().chain(self.entries.iter_mut().flat_map(Entry::runs_mut)).collect()
+    }
+}
+
+impl Entry {
+    pub(crate) fn runs_mut(&mut self) -> Vec<&mut Run> {
+        match self {
+            Self::Reference(run) => vec![run],
+            Self::Schedule(Examination { run, replays, controls, .. }) => {
+                controls.iter_mut().chain([run]).chain(replays).collect()
             }
+            Self::Orders => Vec::new(),
         }
-        runs
     }
 }
 

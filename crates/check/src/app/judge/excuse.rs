@@ -10,6 +10,7 @@ use tokio::time::Duration;
 use crate::{
     app::{
         judge::{
+            comparison::{difference::Difference, record::Source},
             outcome::UnhandledError,
             verdict_rules::{Judge, Reference},
         },
@@ -21,8 +22,9 @@ use crate::{
         },
         statement::{
             reply::Conflict,
-            sql_facts::{IfLocked, Kind},
+            sql_facts::{IfLocked, Kind, Verb},
         },
+        testbed::database::table,
     },
     engine::redis_command::KeyId,
 };
@@ -52,6 +54,10 @@ pub(crate) enum Excuse {
     RandomValue,
     #[strum(to_string = "the run ended before its last job, which the replays waited for")]
     LateJob,
+    #[strum(
+        to_string = "an operation failed, and then saved its session as it does after a success"
+    )]
+    SessionWrite,
 }
 
 impl Excuse {
@@ -101,6 +107,28 @@ impl Excuse {
             Some(Self::Abort)
         }
     }
+}
+
+/// Whether a difference is in a session that a failed operation saved last, with a statement that
+/// it also sends after a success.
+pub(super) fn is_session_write(difference: &Difference, run: &Run, serial: &[Run]) -> bool {
+    let table = Some(table::word(&difference.name))
+        .filter(|name| difference.source == Source::Table && name.contains("session"));
+    let last_write = |run: &Run, role: Role| {
+        let last = run
+            .steps_of(role)
+            .rfind(|step| step.statement.kind == Kind::Write && step.has_effect())?;
+        (table.is_some()
+            && last.statement.target == table
+            && last.statement.facts.verb != Verb::Delete)
+            .then(|| last.statement.label())
+    };
+    let mut failed = run.endings.keys().filter(|role| !run.outcome.succeeded.contains(role));
+    failed.any(|role| {
+        let mut successes = serial.iter().filter(|other| other.outcome.succeeded.contains(role));
+        last_write(run, *role)
+            .is_some_and(|label| successes.any(|other| last_write(other, *role) == Some(label)))
+    })
 }
 
 /// Whether an operation was refused a lock, and then did nothing.

@@ -82,6 +82,7 @@ pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
     records
         .chain(outcome.keys.values_mut())
         .for_each(|value| record::erase_ports(value, &run.state.ports));
+    cast.worker_names.rename(&mut outcome.records);
     run.outcome = outcome;
     run.outcome.has_deadlock = run.conflicts().contains(&Conflict::Deadlock);
 }

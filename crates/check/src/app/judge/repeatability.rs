@@ -12,6 +12,9 @@ use crate::app::{
     waits,
 };
 
+/// A larger number may be a Unix time.
+const ID_MAX: u32 = 10_000_000;
+
 /// Whether the same operations succeed, and change the same number of rows in the same columns.
 pub(crate) fn are_alike(one: &Run, other: &Run) -> bool {
     let effects = [one, other].map(|it| it.outcome.effects().cloned().collect::<Vec<Record>>());
@@ -96,15 +99,33 @@ pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool 
 }
 
 /// Whether two runs of one order show that no statement carries a clock reading: they are seconds
-/// apart, and send the same text. A Redis key may expire, so it always counts as a clock.
+/// apart, and send the same text, except for ids from a sequence. A Redis key may expire, so it
+/// always counts as a clock.
 pub(crate) fn sends_no_time(first: &Run, repeat: &Run) -> bool {
-    let is_same = |(one, other): (&Step, &Step)| {
-        one.statement.kind < Kind::Redis && one.statement.full_text == other.statement.full_text
+    let is_next_id = |one: &str, other: &str| {
+        one.parse::<u32>()
+            .is_ok_and(|one| other.parse().is_ok_and(|other| (one..ID_MAX).contains(&other)))
     };
-    let [start, end] = [first, repeat].map(|it| it.outcome.clock);
-    end.start - (start.start + start.length) >= waits::NEXT_SECOND.as_secs_f64()
-        && first.steps.len() == repeat.steps.len()
+    let is_same = |(one, other): (&Step, &Step)| {
+        let [own, again] = [one, other]
+            .map(|step| step.statement.full_text.split([' ', ',', '(', ')', '\'', '=']));
+        one.statement.kind != Kind::Redis
+            && own.clone().count() == again.clone().count()
+            && own.zip(again).all(|(one, other)| one == other || is_next_id(one, other))
+    };
+    let [start, end] = [first, repeat].map(|run| run.outcome.clock.start);
+    (end - start).abs()
+        >= first.outcome.clock.length.max(repeat.outcome.clock.length)
+            + waits::NEXT_SECOND.as_secs_f64()
+        && have_same_statements(first, repeat)
         && first.steps.iter().zip(&repeat.steps).all(is_same)
+}
+
+pub(crate) fn have_same_statements(one: &Run, other: &Run) -> bool {
+    one.steps
+        .iter()
+        .map(|step| step.statement.label())
+        .eq(other.steps.iter().map(|step| step.statement.label()))
 }
 
 /// Whether an operation sends the same writes in different orders, as a loop over a set does.

@@ -43,6 +43,8 @@ pub(crate) enum Severity {
     Failure,
     Warning,
     Note,
+    /// The user knows of it.
+    Accepted,
 }
 
 impl Verdict {

@@ -225,12 +225,27 @@ impl Judge {
                 .chain(stale_cache(outcome, &matching))
                 .collect();
         };
-        let complete = self.references.iter().find(|it| it.is_complete()).unwrap_or(any);
-        vec![if is_serial {
-            Harm::new(verdict, Vec::new(), complete)
+        if is_serial {
+            return vec![self.without_differences(verdict, any)];
+        }
+        // Wrong rows must not hide an error, because the user may allow or accept only them.
+        [self.nearest(verdict, outcome, any)].into_iter().chain(self.unhandled(outcome)).collect()
+    }
+
+    /// The deadlock or the error of an outcome, whatever its rows.
+    pub(super) fn unhandled(&self, outcome: &Outcome) -> Option<Harm> {
+        let has_new_error = !self.new_errors(outcome).is_empty();
+        let verdict = if outcome.has_deadlock {
+            Verdict::Deadlock
         } else {
-            self.nearest(verdict, outcome, any)
-        }]
+            has_new_error.then_some(Verdict::Error)?
+        };
+        Some(self.without_differences(verdict, self.references.first()?))
+    }
+
+    fn without_differences(&self, verdict: Verdict, any: &Reference) -> Harm {
+        let complete = self.references.iter().find(|reference| reference.is_complete());
+        Harm::new(verdict, Vec::new(), complete.unwrap_or(any))
     }
 
     fn nearest(&self, verdict: Verdict, outcome: &Outcome, any: &Reference) -> Harm {

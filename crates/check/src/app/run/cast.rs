@@ -1,7 +1,9 @@
 //! The actors of a run: two operations, and perhaps two workers.
 
+use std::collections::BTreeSet;
+
 use crate::app::{
-    judge::success::Success,
+    judge::{success::Success, worker_names::WorkerNames},
     project::{ignored_data::Ignored, operation::Operation, settings::Project},
     run::{
         history::Run,
@@ -19,6 +21,7 @@ pub(crate) struct Cast<'a> {
     /// Which of their responses are successes.
     successes: [Success; 2],
     pub has_workers: bool,
+    pub worker_names: WorkerNames,
     /// Whether B repeats A's operation, as a client does that got no answer.
     pub is_retry: bool,
 }
@@ -30,6 +33,7 @@ impl<'a> Cast<'a> {
             operations,
             successes: operations.map(Success::of),
             has_workers: project.worker.is_some(),
+            worker_names: WorkerNames::default(),
             is_retry: false,
         }
     }
@@ -42,8 +46,8 @@ impl<'a> Cast<'a> {
     pub(crate) fn named(project: &'a Project, names: Option<&[String; 2]>, is_retry: bool) -> Self {
         let operation = |index: usize| {
             let name = names.map(|names| &names[index]);
-            let named = project.operations.iter().find(|it| it.name.as_ref() == name);
-            named.unwrap_or(&project.operations[0])
+            let named = project.operations().iter().find(|it| it.name.as_ref() == name);
+            named.unwrap_or(&project.operations()[0])
         };
         if is_retry {
             Self::retry(project, operation(0))
@@ -80,6 +84,19 @@ impl<'a> Cast<'a> {
         self.operations[0].name == self.operations[1].name
     }
 
+    /// Whether both send the very same request, as a double click does.
+    pub(crate) fn is_identical(&self) -> bool {
+        self.has_one_operation() && self.operations[0].is_same_for_both_buyers()
+    }
+
+    pub(crate) fn has_prepare(&self) -> bool {
+        self.operations.iter().any(|operation| operation.prepare.is_some())
+    }
+
+    pub(crate) fn alone(&self, role: Role) -> Plan {
+        self.order(&[role], 1)
+    }
+
     /// The operations in this order. The workers drain after the first `drained_after` of them, and
     /// after each later one.
     pub(crate) fn order(&self, operations: &[Role], drained_after: usize) -> Plan {
@@ -97,6 +114,19 @@ impl<'a> Cast<'a> {
     pub(crate) fn names(&self) -> Option<[String; 2]> {
         let name = |role: Role| self.operation(role).name.clone();
         Some([name(Role::A)?, name(Role::B)?])
+    }
+
+    /// For example, `pay + cancel`.
+    pub(crate) fn name(&self) -> String {
+        self.names().map_or_else(|| "the operation".to_owned(), |names| names.join(" + "))
+    }
+
+    pub(crate) fn routes(&self) -> BTreeSet<String> {
+        self.operations
+            .iter()
+            .filter_map(|operation| operation.route())
+            .map(str::to_owned)
+            .collect()
     }
 
     /// For example, `A`, `pay (A)` or `worker 1`.

@@ -182,13 +182,34 @@ impl Run {
         self.exchanges.iter().filter(move |it| it.slot.role() == role)
     }
 
-    /// The conflicts that the database reported to operations that failed.
+    /// The conflicts that the database reported to operations that failed, and that these did not retry.
     pub(crate) fn conflicts(&self) -> BTreeSet<Conflict> {
-        let has_failed = |step: &&Step| {
+        let has_failed = |step: &Step| {
             self.endings.contains_key(&step.role())
                 && !self.outcome.succeeded.contains(&step.role())
         };
-        self.steps.iter().filter(has_failed).filter_map(|step| step.reply.conflict()).collect()
+        let is_retried = |index: usize| {
+            let step = &self.steps[index];
+            let first = self
+                .steps
+                .iter()
+                .find(|other| step.transaction.is_some() && other.transaction == step.transaction)
+                .unwrap_or(step);
+            let is_repeat = |later: &Step| {
+                later.slot == step.slot && later.statement.label() == first.statement.label()
+            };
+            self.steps[index + 1..].iter().any(is_repeat)
+                && !self.outcome.errors.contains_key(&step.role())
+        };
+        let conflicts = self
+            .steps
+            .iter()
+            .enumerate()
+            .filter_map(|(index, step)| Some((index, step, step.reply.conflict()?)));
+        conflicts
+            .filter(|(index, step, _)| has_failed(step) && !is_retried(*index))
+            .map(|(.., conflict)| conflict)
+            .collect()
     }
 
     /// Whether a worker has done anything but look for a job.

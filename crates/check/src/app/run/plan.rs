@@ -19,29 +19,33 @@ pub(crate) struct Plan {
     /// A role occurs twice if two interchangeable actors have it.
     pub order: Vec<Role>,
     pub pauses: Vec<Pause>,
+    /// Whether the second worker gets the first turn.
+    #[serde(default)]
+    pub swaps_workers: bool,
 }
 
 impl Plan {
     pub(crate) fn serial(order: &[Role]) -> Self {
-        Self { order: order.to_vec(), pauses: Vec::new() }
+        Self { order: order.to_vec(), pauses: Vec::new(), swaps_workers: false }
     }
 
     pub(crate) fn with(&self, pause: Pause) -> Self {
-        Self { order: self.order.clone(), pauses: [&self.pauses[..], &[pause]].concat() }
+        Self { pauses: [&self.pauses[..], &[pause]].concat(), ..self.clone() }
     }
 
     /// The plan with only its first `count` pauses.
     pub(crate) fn prefix(&self, count: usize) -> Self {
-        Self {
-            order: self.order.clone(),
-            pauses: self.pauses.iter().take(count).copied().collect(),
-        }
+        Self { pauses: self.pauses.iter().take(count).copied().collect(), ..self.clone() }
     }
 
     /// The slot of the actor at this position.
     pub(crate) fn slot(&self, Position(position): Position) -> Slot {
         match self.order[position] {
-            Role::Worker if self.order[..position].contains(&Role::Worker) => Slot::Worker2,
+            Role::Worker
+                if self.order[..position].contains(&Role::Worker) != self.swaps_workers =>
+            {
+                Slot::Worker2
+            }
             role => role.slot(),
         }
     }
