@@ -1,6 +1,7 @@
 //! Runs one schedule from the seed, and records what happened.
 
 pub(crate) mod actors;
+pub(crate) mod calibration;
 pub(crate) mod cast;
 pub(crate) mod exchange;
 pub(crate) mod exit;

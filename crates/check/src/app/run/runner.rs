@@ -1,9 +1,12 @@
 //! Runs one schedule from the seed, and records what happened.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+};
 
 use enum_map::EnumMap;
-use tokio::time;
+use tokio::time::{self, Duration, Instant};
 
 use crate::{
     app::{
@@ -15,21 +18,20 @@ use crate::{
         project::{ignored_data::Ignored, settings::Project},
         run::{
             actors::{Actors, Conditions, OperationState, Performed},
+            calibration::Calibration,
             cast::Cast,
             exit::Exit,
             history::{self, Ending, FinalState, Run},
             ids::{Role, Slot},
             plan::{FaultKind, Plan, TracedStep},
-            work_after_response::Background,
         },
         testbed::{commands::Identity, servers::Testbed},
-        waits::{self, Timing},
+        waits,
     },
     engine::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured},
         process_group::Process,
-        redis_command::KeyId,
         scheduler::{self, Change, Deviation, Trace},
         text::shorten,
     },
@@ -41,37 +43,39 @@ const VIOLATIONS_MAX: usize = 10;
 const KEYS_MAX: usize = 1_000;
 const REMEMBERED_KEYS_MAX: usize = 200;
 
-/// What the first runs have taught about the application. Every testbed gets a copy.
-#[derive(Clone, Default)]
-pub(crate) struct Calibration {
-    pub timing: Timing,
-    pub background: Background,
-    /// Why the applications are restarted for each run.
-    pub restart_reason: Option<String>,
-    /// Whether commands send their requests through Locklab, which then sees the responses.
-    pub is_relayed: bool,
-    /// The Redis keys that earlier runs have set. They are compared also if a run leaves them alone.
-    pub keys: BTreeSet<KeyId>,
-}
-
 pub(crate) struct Runner<'a> {
     pub testbed: Testbed<'a>,
     pub ignored: Ignored,
+    /// That of the pair which it runs.
     pub calibration: Calibration,
+    /// How many runs it has made, and how long they took without their watches.
+    pub runs: u32,
+    pub busy: Duration,
+    /// Whether the applications may hold values from a run, which a restore does not remove.
+    has_cached_state: bool,
 }
 
 impl<'a> Runner<'a> {
     pub(crate) fn new(testbed: Testbed<'a>) -> Self {
         let ignored = Ignored::new(&testbed.commands.project.ignore, testbed.heartbeats.clone());
-        Self { testbed, ignored, calibration: Calibration::default() }
+        Self {
+            testbed,
+            ignored,
+            calibration: Calibration::default(),
+            runs: 0,
+            busy: Duration::ZERO,
+            has_cached_state: false,
+        }
     }
 
     pub(crate) fn project(&self) -> &'a Project {
         self.testbed.commands.project
     }
 
-    pub(crate) async fn reset(&mut self) -> Measured<()> {
-        let restarts = self.calibration.restart_reason.is_some();
+    pub(crate) async fn reset(&mut self, cast: &Cast<'_>) -> Measured<()> {
+        let _ = cast;
+        let caches = self.calibration.restart_reason.is_some();
+        let restarts = mem::replace(&mut self.has_cached_state, caches) || caches;
         Box::pin(self.testbed.reset(&|table| self.ignored.has(table), restarts)).await
     }
 
@@ -82,7 +86,7 @@ impl<'a> Runner<'a> {
         plan: &Plan,
         conditions: &Conditions,
     ) -> Measured<Run> {
-        self.reset().await?;
+        self.reset(cast).await?;
         let identities = self.prepare(cast).await?;
         let run = Box::pin(self.perform(cast, plan, conditions, &identities)).await?;
         self.recover_from_error(&run).await?;
@@ -111,7 +115,8 @@ impl<'a> Runner<'a> {
         plan: &Plan,
         conditions: &Conditions,
     ) -> Measured<Run> {
-        self.reset().await?;
+        let started = Instant::now();
+        self.reset(cast).await?;
         let start = clock::unix_now();
         let identities = self.prepare(cast).await?;
         let performed = Box::pin(self.perform(cast, plan, conditions, &identities)).await;
@@ -131,6 +136,8 @@ impl<'a> Runner<'a> {
             self.recover_from_error(&run).await?;
         }
         let clock = Clock { start, length: clock::unix_now() - start };
+        self.runs += 1;
+        self.busy += started.elapsed();
         if conditions.is_watched && !cast.has_workers && self.project().serve.is_some() {
             time::sleep(waits::LATE_WORK).await;
         }

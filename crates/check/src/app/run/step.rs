@@ -151,7 +151,8 @@ impl Step {
             .iter()
             .any(|(name, _)| name.contains("INCR") || name.contains("DECR") || name == "HSET");
         let is_lookup = self.statement.kind == Kind::Call && self.reply == Reply::Done;
-let is_void = is_lookup || self.reply.is_error() || self.reply.is_empty() && !may_return_zero;
+        let is_void =
+            is_lookup || self.reply.is_error() || self.reply.is_empty() && !may_return_zero;
         is_answered && self.statement.may_change() && !is_void
     }
 }

@@ -1,5 +1,7 @@
 //! Work that an application does outside of a request. It is waited for, or else there is no verdict.
 
+use std::collections::BTreeSet;
+
 use tokio::time::{Duration, Instant};
 
 use crate::{
@@ -18,8 +20,8 @@ use crate::{
 pub(crate) struct Background {
     /// Whether the application writes after its response.
     lingers: bool,
-    /// The label of its background work, if that is one statement and thus needs no schedule.
-    atomic: Option<Label>,
+    /// The label of each operation's background work that is one statement, and thus needs no schedule.
+    atomic: BTreeSet<Label>,
     /// Whether the last check failed for a write that a longer wait might cover.
     pub was_late: bool,
 }
@@ -49,7 +51,7 @@ impl Background {
             let late: Vec<_> =
                 log.iter().filter(|(label, _)| !traffic.background.contains(label)).collect();
             if let [(label, _)] = late[..] {
-                self.atomic = Some(*label);
+                self.atomic.insert(*label);
             }
             let writes = late.iter().filter(|(_, it)| is_compared_write(it, ignored));
             let delays = writes.flat_map(|(_, it)| &it.sent_at).filter_map(|(slot, at)| {
@@ -63,6 +65,11 @@ impl Background {
         Ok(delay.map_or(Duration::ZERO, |it| it.mul_f64(1.1) + waits::LINGER_MARGIN))
     }
 
+    pub(crate) fn extend(&mut self, other: &Self) {
+        self.lingers |= other.lingers;
+        self.atomic.extend(&other.atomic);
+    }
+
     /// Fails if work has escaped the schedules since the last call.
     pub(crate) fn check(&mut self, testbed: &Testbed<'_>, ignored: &Ignored) -> Measured<()> {
         self.reject_consumer(testbed)?;
@@ -73,7 +80,7 @@ impl Background {
                 .0
                 .iter()
                 .filter(|(label, _)| !traffic.background.contains(label));
-            let is_atomic = log.clone().all(|(label, _)| Some(*label) == self.atomic);
+            let is_atomic = log.clone().all(|(label, _)| self.atomic.contains(label));
             let late =
                 log.find(|(_, it)| !is_atomic && it.results > 0 && is_compared_write(it, ignored));
             late.map(|(_, it)| it.statement.text.clone())

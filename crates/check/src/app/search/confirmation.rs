@@ -1,10 +1,18 @@
 //! Makes the runs that can clear a suspect schedule before it is reported: more serial runs, and
 //! replays of the schedule.
 
+use std::iter;
+
+use tokio::time::{self, Duration};
+
 use crate::{
     app::{
         judge::{
-            baseline::Baseline, evidence::Examination, excuse, verdict::Verdict,
+            baseline::{Baseline, Known},
+            comparison::clock::{self, Clock},
+            evidence::Examination,
+            excuse,
+            verdict::Verdict,
             verdict_rules::Harm,
         },
         run::{
@@ -14,7 +22,8 @@ use crate::{
             plan::{Pause, Plan},
             runner::Runner,
         },
-        search::serial_runs::sample,
+        search::serial_runs::{self, sample},
+        waits,
     },
     engine::inconclusive::{Measured, inconclusive},
 };
@@ -23,8 +32,10 @@ use crate::{
 const CHANCE_SAMPLES: usize = 24;
 /// With more kinds of outcome for one order, the next kind proves nothing.
 const OUTCOMES_MAX: usize = 8;
-/// How many replays in a row must show a harm, in place of the serial runs at other paces.
-const DETERMINISTIC_REPLAYS: usize = 2;
+/// Without a clock, chance or a worker: how many runs a confirmation takes, and how many of them
+/// are replays.
+const DETERMINISTIC_RUNS: u32 = 3;
+const DETERMINISTIC_REPLAYS: std::ops::RangeInclusive<u32> = 1..=2;
 /// The most replays: usually, and if chance or the order of statements varies.
 const REPLAYS_MAX: usize = 2;
 const VARYING_REPLAYS_MAX: usize = 16;
@@ -36,13 +47,19 @@ pub(super) async fn investigate(
     baseline: &mut Baseline<'_>,
     examination: &mut Examination,
     conditions: &Conditions,
-    known: &[&Harm],
+    known: &dyn Known,
 ) -> Measured<()> {
     let Examination { run, replays, controls, has_late_job, .. } = examination;
-    learn_peers(runner, baseline, run).await?;
-    let worst = |baseline: &Baseline<'_>| baseline.new_harms(run, known).into_iter().next();
-    let Some(suspect) = worst(baseline) else { return Ok(()) };
+    let earlier_runs = runner.runs;
+    serial_runs::complete(runner, baseline, run).await?;
+    let run = &mut *run;
+    let Some(suspect) = baseline.new_harms(run, known).into_iter().next() else { return Ok(()) };
     runner.testbed.context.progress("Confirming what was found");
+    if suspect.verdict == Verdict::Leftover {
+        add_request_orders(runner, baseline, run).await?;
+    }
+    let run = &*run;
+    let worst = |baseline: &Baseline<'_>| baseline.new_harms(run, known).into_iter().next();
     if suspect.verdict == Verdict::Error {
         *controls = control_runs(runner, baseline, run).await?;
         if baseline.is_pause_timeout(&suspect, run, controls) {
@@ -52,21 +69,28 @@ pub(super) async fn investigate(
     let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
     if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::Invariant) {
         let is_suspect = |baseline: &Baseline<'_>| worst(baseline).is_some();
-        enclose(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
-        if let Some(harm) = worst(baseline).filter(|harm| is_deterministic(baseline, harm)) {
+        let is_enclosed = !baseline.is_clock_free();
+        if is_enclosed {
+            enclose(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
+        }
+        if let Some(harm) = worst(baseline).filter(|_| is_deterministic(baseline)) {
+            let left = DETERMINISTIC_RUNS.saturating_sub(runner.runs - earlier_runs);
+            let count =
+                left.clamp(*DETERMINISTIC_REPLAYS.start(), *DETERMINISTIC_REPLAYS.end()) as usize;
             while replays.iter().all(|replay| baseline.shows_again(&harm, replay)) {
-                if replays.len() == DETERMINISTIC_REPLAYS {
+                if replays.len() == count {
                     return Ok(());
                 }
                 replays.push(runner.run_under(&baseline.cast, &run.plan, &conditions).await?);
             }
             replays.clear();
         }
+        if !is_enclosed {
+            enclose(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
+        }
         repeat_serial_runs(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
     }
-    if worst(baseline).is_some_and(|harm| harm.verdict == Verdict::Leftover) {
-        add_request_orders(runner, baseline, run).await?;
-    }
+
     let Some(harm) = worst(baseline) else { return Ok(()) };
     let job_gap = runner.calibration.timing.job_gap;
     let varies = baseline.judge.depends_on_chance() || baseline.order_varies;
@@ -91,27 +115,11 @@ async fn control_runs(
         if !delays.is_empty() && run.steps_of(role).all(|step| step.reply.conflict().is_none()) {
             let conditions = Conditions { delays, ..Conditions::default() };
             controls.push(
-                runner.run_under(&baseline.cast, &baseline.alone(role).plan, &conditions).await?,
+                runner.run_under(&baseline.cast, &baseline.cast.alone(role), &conditions).await?,
             );
         }
     }
     Ok(controls)
-}
-
-/// Repeats the serial orders that could match a run if their generated values were known.
-async fn learn_peers(
-    runner: &mut Runner<'_>,
-    baseline: &mut Baseline<'_>,
-    run: &Run,
-) -> Measured<()> {
-    for plan in baseline.judge.unlearned(&run.outcome) {
-        if !baseline.harms(run).is_empty()
-            || !baseline.judge.unusual_messages(&run.outcome).is_empty()
-        {
-            sample(runner, baseline, &plan, Pace::Usual).await?;
-        }
-    }
-    Ok(())
 }
 
 /// Repeats the orders that could match, so that the serial runs enclose the suspect in time, and a
@@ -123,22 +131,38 @@ async fn enclose(
     nearest: &Plan,
     is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
 ) -> Measured<()> {
-    let others = baseline.judge.peer_plans(&run.outcome).into_iter().filter(|it| it != nearest);
-    for plan in [nearest.clone()].into_iter().chain(others) {
-        if is_suspect(baseline) {
-            sample(runner, baseline, &plan, Pace::Usual).await?;
-        }
+    let others = baseline.judge.peer_plans(&run.outcome).into_iter().filter(|plan| plan != nearest);
+    let mut plans: Vec<Plan> = iter::once(nearest.clone()).chain(others).collect();
+    // A run of both operations that is seconds apart from its first one can rule out a clock.
+    let is_complete = |plan: &Plan| {
+        plan.pauses.is_empty() && Role::OPERATIONS.iter().all(|role| plan.order.contains(role))
+    };
+    let first = baseline.serial.iter().find(|first| first.plan == *nearest && is_complete(nearest));
+    if let Some(Clock { start, length }) = first
+        .map(|first| first.outcome.clock)
+        .filter(|_| !baseline.sends_no_time && !baseline.stores_time())
+    {
+        let passed = Duration::try_from_secs_f64(clock::unix_now() - start - 2.0 * length)
+            .unwrap_or_default();
+        time::sleep(waits::NEXT_SECOND.saturating_sub(passed)).await;
+    }
+    let was_clock_free = baseline.is_clock_free();
+    plans.reverse();
+    while let Some(plan) = plans
+        .pop()
+        .filter(|_| is_suspect(baseline) && (was_clock_free || !is_deterministic(baseline)))
+    {
+        sample(runner, baseline, &plan, Pace::Usual).await?;
     }
     Ok(())
 }
 
-/// Whether neither a clock nor chance can explain a race, so that no further serial run is needed.
-fn is_deterministic(baseline: &Baseline<'_>, harm: &Harm) -> bool {
-    baseline.is_clock_free
+/// Whether neither a clock nor chance can explain a harm, so that no further serial run is needed.
+fn is_deterministic(baseline: &Baseline<'_>) -> bool {
+    baseline.is_clock_free()
         && !baseline.judge.depends_on_chance()
         && !baseline.order_varies
         && !baseline.cast.has_workers
-        && matches!(harm.verdict, Verdict::Race | Verdict::Error)
 }
 
 /// Looks for a clock or a random choice that gives the same outcome without concurrency.
@@ -189,7 +213,7 @@ async fn repeat_serial_runs(
 async fn add_request_orders(
     runner: &mut Runner<'_>,
     baseline: &mut Baseline<'_>,
-    run: &Run,
+    run: &mut Run,
 ) -> Measured<()> {
     if !std::mem::replace(&mut baseline.has_request_orders, true) {
         let mut plans = Vec::new();
@@ -210,7 +234,7 @@ async fn add_request_orders(
             }
         }
     }
-    learn_peers(runner, baseline, run).await
+    serial_runs::complete(runner, baseline, run).await
 }
 
 /// The pauses before the first step of each of an operation's later requests.

@@ -11,27 +11,39 @@ use crate::app::{
     diagnosis::{
         anomaly::{self, Diagnosis},
         explanation::FixResult,
+        fingerprint,
+        source_files::SourceLine,
         source_lines::SourceLines,
     },
     judge::{
-        baseline::{Baseline, Confirmation},
+        baseline::{Baseline, Confirmation, Known},
         blind_spot,
         evidence::{Entry, Examination},
         excuse::Excuse,
         gap::{self, Gap, Gaps},
+        gravity::{Gravity, Tier},
         success,
         verdict::{Severity, Verdict},
         verdict_rules::Harm,
     },
-    project::{operation::Operation, settings::Project},
-    run::{cast::Cast, history::Run, ids::Role},
-    search::explorer::Coverage,
-    statement::{reply::Conflict, sql_facts::Interior},
+    project::{
+        accepted::{AcceptedEntry, Fingerprint},
+        operation::Operation,
+        settings::Project,
+    },
+    run::{calibration::Calibration, cast::Cast, history::Run, ids::Role},
+    search::explorer::{Coverage, Shard},
+    statement::{parsed::Label, reply::Conflict, sql_facts::Interior},
     testbed::database::login::Login,
 };
 
-/// The search of a pair ends with this many distinct findings.
-pub(crate) const FINDINGS_MAX: usize = 5;
+/// The search of a pair ends with this many distinct findings, or accepted ones.
+const FINDINGS_MAX: usize = 5;
+const ACCEPTED_MAX: usize = 50;
+
+/// Why a pair has no verdict, if the time was up.
+pub(crate) const OUT_OF_TIME: &str =
+    "--time was up before its first schedule. Raise --time, or select fewer operations with --only";
 
 /// Everything that a report is made from.
 pub(crate) struct CheckResult<'a> {
@@ -39,6 +51,8 @@ pub(crate) struct CheckResult<'a> {
     pub pairs: Vec<PairResult<'a>>,
     /// The pairs that have no verdict, each with the reason.
     pub unchecked: Vec<(Cast<'a>, String)>,
+    /// The pairs that need no run, because their operations share nothing.
+    pub independent: Vec<Cast<'a>>,
     /// Why the search did not come to its end.
     pub aborted: Option<String>,
     /// When the check began, in the format of RFC 3339.
@@ -83,17 +97,74 @@ impl CheckResult<'_> {
         Some(format!("{name} {problem}, so a race in it would not show. {advice}.\n{response}"))
     }
 
-    /// Each finding with the index of its pair and its own, the worst first.
-    pub(crate) fn findings(&self) -> Vec<((usize, usize), &Finding)> {
-        let pairs = self.pairs.iter().enumerate();
-        let all = pairs.flat_map(|(pair, result)| {
-            let findings = result.findings.iter().enumerate();
-            findings.map(move |(index, finding)| ((pair, index), finding))
+    /// Each finding with its place, the worst first.
+    pub(crate) fn findings(&self) -> Vec<(Place, &Finding)> {
+        let all = self.pairs.iter().enumerate().flat_map(|(pair, result)| {
+            result
+                .findings
+                .iter()
+                .enumerate()
+                .map(move |(index, finding)| (Place { pair, index }, finding))
         });
         let mut all: Vec<_> = all.collect();
-        all.sort_by_key(|(_, it)| (it.severity, it.harm.verdict));
+        all.sort_by_key(|(_, finding)| finding.rank());
         all
     }
+
+    /// The findings that are not accepted, grouped by cause. The first of a group stands for it.
+    pub(crate) fn causes(&self) -> Vec<Vec<(Place, &Finding)>> {
+        let mut causes: Vec<Vec<(Place, &Finding)>> = Vec::new();
+        for (place, finding) in self
+            .findings()
+            .into_iter()
+            .filter(|(_, finding)| finding.severity != Severity::Accepted)
+        {
+            let is_same = |(other_place, other): &(Place, &Finding)| {
+                let is_same_run = other_place.pair == place.pair
+                    && other.schedule_number == finding.schedule_number;
+                let names_its_error = other.harm.verdict == Verdict::Leftover
+                    && Tier::of(&finding.harm) == Tier::Error;
+                other.severity == finding.severity
+                    && (is_same_run && names_its_error || other.has_cause_of(finding))
+            };
+            match causes.iter_mut().find(|cause| cause.iter().any(is_same)) {
+                Some(cause) => cause.push((place, finding)),
+                None => causes.push(vec![(place, finding)]),
+            }
+        }
+        causes
+    }
+
+    /// The accepted entries that a complete search has not found.
+    pub(crate) fn outdated_entries(&self) -> Vec<&AcceptedEntry> {
+        let project = self.project;
+        let findings = self.findings();
+        let is_outdated = |entry: &&AcceptedEntry| {
+            let is_own = |cast: &Cast<'_>| cast.routes() == entry.fingerprint.operations;
+            let mut own = self.pairs.iter().filter(|pair| is_own(&pair.baseline.cast)).peekable();
+            let is_in_scope =
+                own.peek().is_some() || !project.is_filtered && self.aborted.is_none();
+            is_in_scope
+                && own.all(PairResult::is_exhausted)
+                && !self.unchecked.iter().any(|(cast, _)| is_own(cast))
+                && !findings
+                    .iter()
+                    .any(|(_, finding)| entry.fingerprint.covers(&finding.fingerprint))
+        };
+        project
+            .accepted
+            .iter()
+            .filter(|_| project.shard == Shard::WHOLE)
+            .filter(is_outdated)
+            .collect()
+    }
+}
+
+/// Where a finding is: the index of its pair, and its index there.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Place {
+    pub pair: usize,
+    pub index: usize,
 }
 
 /// What a report says about the servers and the application's processes.
@@ -125,7 +196,58 @@ pub(crate) struct Finding {
     /// How many schedules had run when it was found.
     pub schedule_number: usize,
     pub diagnosis: Diagnosis,
+    pub fingerprint: Fingerprint,
     pub follow_up: FollowUp,
+}
+
+impl Finding {
+    /// Lower values come first in a report.
+    fn rank(&self) -> (Severity, Tier, Gravity, Verdict) {
+        let gravity = Gravity::of_harm(&self.harm, &self.run.outcome.succeeded);
+        (self.severity, Tier::of(&self.harm), gravity, self.harm.verdict)
+    }
+
+    /// Whether the same statements conflict in both. Equal statements on other lines are two causes.
+    fn has_cause_of(&self, other: &Self) -> bool {
+        let [own, rival] = [self, other].map(|finding| {
+            let steps = finding.diagnosis.conflicting_steps().into_iter();
+            let line = |step| finding.follow_up.sources.of(&finding.run, step).into_iter().next();
+            steps
+                .map(|step| (finding.run.steps[step].statement.label(), line(step)))
+                .collect::<Vec<_>>()
+        });
+        let labels = |steps: &[(Label, Option<SourceLine>)]| {
+            steps.iter().map(|(label, _)| *label).collect::<BTreeSet<_>>()
+        };
+        let is_elsewhere = |(label, line): &(Label, Option<SourceLine>)| {
+            let mut lines =
+                rival.iter().filter(|(other, line)| other == label && line.is_some()).peekable();
+            line.is_some() && lines.peek().is_some() && lines.all(|(_, other)| other != line)
+        };
+        let is_explained =
+            self.diagnosis.explanation.is_some() && other.diagnosis.explanation.is_some();
+        is_explained
+            && self.harm.verdict == other.harm.verdict
+            && labels(&own) == labels(&rival)
+            && !own.iter().any(is_elsewhere)
+    }
+}
+
+/// An accepted finding includes only what its entry would, so that it hides no other race in the
+/// same columns.
+impl Known for Vec<Finding> {
+    fn includes(&self, harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> bool {
+        let (accepted, others): (Vec<&Finding>, Vec<&Finding>) =
+            self.iter().partition(|finding| finding.severity == Severity::Accepted);
+        if harm.is_covered_by(others.into_iter().map(|finding| &finding.harm)) {
+            return true;
+        }
+        !accepted.is_empty() && {
+            let fingerprint =
+                fingerprint::of(harm, run, &anomaly::diagnose(harm, run, baseline), &baseline.cast);
+            accepted.iter().any(|finding| finding.fingerprint.covers(&fingerprint))
+        }
+    }
 }
 
 /// What further runs have shown about a finding.
@@ -158,13 +280,16 @@ pub(crate) struct Progress {
     /// Whether the schedule of `--replay` applied, so that no other ran.
     pub is_replay: bool,
     pub is_out_of_time: bool,
+    /// Whether a schedule has run, but was not judged yet.
+    pub has_suspect: bool,
     /// True until the search has come to its end.
     pub is_unfinished: bool,
 }
 
 pub(crate) struct PairResult<'a> {
     pub baseline: Baseline<'a>,
-    /// The worst comes first.
+    pub calibration: Calibration,
+    /// In the order in which they were found.
     pub findings: Vec<Finding>,
     pub progress: Progress,
     /// In how many schedules an actor waited for something that no server reports.
@@ -199,6 +324,7 @@ impl<'a> PairResult<'a> {
             gaps,
             excuses: BTreeMap::new(),
             baseline,
+            calibration: Calibration::default(),
             findings: Vec::new(),
             progress: Progress::default(),
             stalled: 0,
@@ -208,14 +334,13 @@ impl<'a> PairResult<'a> {
         }
     }
 
-    /// Judges a schedule. Returns the verdicts of its new findings.
-    pub(crate) fn add_schedule(&mut self, examination: &Examination) -> Vec<Verdict> {
+    /// Judges a schedule.
+    pub(crate) fn add_schedule(&mut self, examination: &Examination) {
         let Examination { run, number, count, .. } = examination;
         self.stalled += if run.has_stalled() { *count } else { 0 };
         self.has_closed_procedure |= has_closed_procedure(run);
         gap::add_of_run(&mut self.gaps, run);
-        let known: Vec<&Harm> = self.findings.iter().map(|it| &it.harm).collect();
-        let confirmation = self.baseline.confirm(examination, &known);
+        let confirmation = self.baseline.confirm(examination, &self.findings);
         let excuse = match confirmation {
             Confirmation::Cleared(excuse) => {
                 blind_spot::add_of_pass(&mut self.gaps, &self.baseline, run, excuse);
@@ -238,41 +363,70 @@ impl<'a> PairResult<'a> {
                     .for_each(|excuse| *self.excuses.entry(excuse).or_default() += count);
             }
             Confirmation::Unrepeated(harm) => {
-                if self.baseline.cast.project.severity(harm.verdict) == Severity::Failure {
+                let Finding { harm, severity, .. } =
+                    self.finding(harm, run.clone(), *number, false);
+                if severity == Severity::Failure {
                     self.unrepeated.get_or_insert_with(|| (harm, run.clone()));
                 } else {
                     gap::add(&mut self.gaps, Gap::UnrepeatedWarning, [harm.verdict.to_string()]);
                 }
             }
             Confirmation::Confirmed(harms) => {
-                let verdicts = harms.iter().map(|harm| harm.verdict).collect();
                 harms.into_iter().for_each(|harm| self.add_finding(harm, run.clone(), *number));
-                return verdicts;
             }
         }
-        Vec::new()
     }
 
-    /// Adds a finding if the two serial orders leave different values. Returns whether they do.
-    pub(crate) fn compare_orders(&mut self) -> bool {
+    /// Adds a finding if the two serial orders leave different values.
+    pub(crate) fn compare_orders(&mut self) {
         if let Some(evidence) = &mut self.baseline.evidence {
             evidence.entries.push(Entry::Orders);
         }
-        let Some(harm) = self.baseline.judge.order_dependence() else { return false };
-        self.add_finding(harm, self.baseline.starting_with(Role::B).clone(), self.schedules());
-        true
+        if let Some(harm) = self.baseline.judge.order_dependence() {
+            self.add_finding(harm, self.baseline.starting_with(Role::B).clone(), self.schedules());
+        }
     }
 
     fn add_finding(&mut self, harm: Harm, run: Run, schedule_number: usize) {
-        self.findings.push(Finding {
-            severity: self.baseline.cast.project.severity(harm.verdict),
-            diagnosis: anomaly::diagnose(&harm, &run, &self.baseline),
+        let accepts_all = self.baseline.cast.project.accepts_all;
+        self.findings.push(self.finding(harm, run, schedule_number, accepts_all));
+    }
+
+    fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
+        let cast = &self.baseline.cast;
+        let diagnosis = anomaly::diagnose(&harm, &run, &self.baseline);
+        let fingerprint = fingerprint::of(&harm, &run, &diagnosis, cast);
+        let severity = match cast.project.severity(harm.verdict) {
+            Severity::Note => Severity::Note,
+            _ if is_accepted || cast.project.accepted_entry(&fingerprint).is_some() => {
+                Severity::Accepted
+            }
+            severity => severity,
+        };
+        Finding {
             harm,
+            severity,
             run,
             schedule_number,
+            diagnosis,
+            fingerprint,
             follow_up: FollowUp::default(),
-        });
-        self.findings.sort_by_key(|it| (it.severity, it.harm.verdict));
+        }
+    }
+
+    /// Whether the search has found enough to stop.
+    pub(crate) fn is_saturated(&self) -> bool {
+        let accepted =
+            self.findings.iter().filter(|finding| finding.severity == Severity::Accepted).count();
+        self.findings.len() - accepted >= FINDINGS_MAX || accepted >= ACCEPTED_MAX
+    }
+
+    /// Whether every schedule with one pause, and every fault, has run.
+    fn is_exhausted(&self) -> bool {
+        let Progress { is_replay, is_out_of_time, is_unfinished, .. } = self.progress;
+        !(is_replay || is_out_of_time || is_unfinished)
+            && self.unrepeated.is_none()
+            && self.missing_schedules().iter().all(|(_, count)| *count == 0)
     }
 
     /// The schedules that a complete search would have run too, with one pause or a fault.

@@ -1,139 +1,225 @@
-//! Applies a fix in the testbed, and searches the single pauses again.
+//! Applies a fix in the testbed, and runs the finding's schedule and every one with one pause again.
 
 use std::collections::BTreeSet;
-
-use tokio::time::Instant;
 
 use crate::{
     app::{
         diagnosis::explanation::{Candidate, FixResult, Trial},
-        judge::{
-            baseline::Baseline,
-            verdict::{Severity, Verdict},
-            verdict_rules::Harm,
-        },
+        judge::{baseline::Baseline, gravity::Tier, verdict::Severity},
         proxy::gate::Rewrite,
-        run::{actors::Pace, ids::Role, runner::Runner},
+        run::{actors::Pace, history::Run, ids::Role, plan::Plan, runner::Runner, step::Step},
         search::{
             explorer::{Depth, Explorer, Shard},
-            serial_runs::sample,
+            findings::Finding,
+            serial_runs::{self, sample},
         },
+        statement::{parsed::Label, reply::Conflict},
     },
     engine::inconclusive::Measured,
 };
 
-/// Tries the candidates in turn, until one is verified. Otherwise, it returns the first result.
-pub(crate) async fn try_fixes(
-    runner: &mut Runner<'_>,
-    baseline: &mut Baseline<'_>,
-    harm: &Harm,
-    candidates: &[Candidate],
-    deadline: Option<Instant>,
-) -> Measured<FixResult> {
-    // Under a fix, nothing may be learned, so every order shows now which of its values vary.
-    let references = baseline.judge.references.iter();
-    let unlearned = references.filter(|it| !baseline.is_clock_free || it.samples.len() < 2);
-    let plans: BTreeSet<_> = unlearned.map(|it| it.plan.clone()).collect();
-    for plan in plans {
-        sample(runner, baseline, &plan, Pace::Usual).await?;
-    }
-    let mut first = FixResult::Untried;
-    for candidate in candidates {
-        let trial = apply_and_search(runner, baseline, harm, candidate, deadline).await?;
-        match trial {
-            Trial::Verified { .. } => return Ok(FixResult::Tried(candidate.clone(), trial)),
-            Trial::Inapplicable => {}
-            _ if first == FixResult::Untried => first = FixResult::Tried(candidate.clone(), trial),
-            _ => {}
-        }
-    }
-    Ok(first)
+pub(crate) struct FixTrial<'t, 'a> {
+    pub runner: &'t mut Runner<'a>,
+    pub baseline: &'t mut Baseline<'a>,
+    pub finding: &'t Finding,
 }
 
-async fn apply_and_search(
-    runner: &mut Runner<'_>,
-    baseline: &Baseline<'_>,
-    harm: &Harm,
-    candidate: &Candidate,
-    deadline: Option<Instant>,
-) -> Measured<Trial> {
-    let rewrite = match candidate {
-        Candidate::ForUpdate(label) => Rewrite::ForUpdate(*label),
-        Candidate::Serializable => Rewrite::Serializable,
-        Candidate::UniqueIndex { table, columns } => {
-            let statements = runner.testbed.stores[0].unique_index(table, columns);
-            let Some([create, drop]) = statements.filter(|_| runner.testbed.has_undo_log) else {
-                return Ok(Trial::Inapplicable);
-            };
-            runner.reset().await?;
-            if runner.testbed.stores[0].execute(&create).await.is_err() {
-                return Ok(Trial::Inapplicable);
+impl FixTrial<'_, '_> {
+    /// Tries the candidates in turn, until one is verified without a deadlock. Otherwise, it returns
+    /// the first one that was verified, or the first result.
+    pub(crate) async fn run(&mut self) -> Measured<FixResult> {
+        // Under a fix, these orders must end as before, so their varying values must be known.
+        for first in Role::OPERATIONS {
+            let plan = self.baseline.cast.starting_with(first);
+            let mut references =
+                self.baseline.judge.references.iter().filter(|reference| reference.plan == plan);
+            if !self.baseline.is_clock_free()
+                || references.any(|reference| reference.samples.len() < 2)
+            {
+                sample(self.runner, self.baseline, &plan, Pace::Usual).await?;
             }
-            let trial = search(runner, baseline, harm, deadline).await;
-            runner.testbed.stores[0].execute(&drop).await?;
-            return trial;
         }
-    };
-    // New connections, because the open ones have prepared statements and an isolation level.
-    runner.testbed.stop_all().await?;
-    runner.testbed.gate().set_rewrite(Some(rewrite));
-    let trial = search(runner, baseline, harm, deadline).await;
-    runner.testbed.gate().set_rewrite(None);
-    runner.testbed.stop_all().await?;
-    trial
-}
-
-async fn search(
-    runner: &mut Runner<'_>,
-    baseline: &Baseline<'_>,
-    harm: &Harm,
-    deadline: Option<Instant>,
-) -> Measured<Trial> {
-    let project = runner.project();
-    let cast = &baseline.cast;
-    let mut explorer = Explorer::new(project.budget, Shard::WHOLE);
-    // The first run after a restart fills caches, and so has steps that no other has.
-    if project.serve.is_some() && runner.calibration.restart_reason.is_none() {
-        runner.run(cast, &cast.starting_with(Role::A)).await?;
-    }
-    for first in Role::OPERATIONS {
-        let run = runner.run(cast, &cast.starting_with(first)).await?;
-        if run.outcome.succeeded != baseline.starting_with(first).outcome.succeeded
-            || !baseline.judge.judge(&run.outcome).is_empty()
+        let mut results = Vec::new();
+        for candidate in self
+            .finding
+            .diagnosis
+            .explanation
+            .iter()
+            .flat_map(|explanation| &explanation.candidates)
         {
-            let is_rejected =
-                run.steps.iter().any(|it| it.reply.is_error() && it.reply.conflict().is_none());
-            return Ok(if is_rejected { Trial::Inapplicable } else { Trial::ChangesSerialRuns });
-        }
-        if first == Role::A || !baseline.is_symmetric {
-            explorer.branch_from(&run.plan, &run.traced());
-        }
-        explorer.observe(&run.traced());
-    }
-    let mut errors = BTreeSet::new();
-    while let Some(plan) =
-        explorer.next(Depth::SinglePauses).filter(|_| deadline.is_none_or(|it| Instant::now() < it))
-    {
-        let run = runner.run(cast, &plan).await?;
-        explorer.record(&plan, &run.traced(), run.reached);
-        let conflicts = run.conflicts();
-        for found in baseline.judge.judge(&run.outcome) {
-            let is_rejection = matches!(found.verdict, Verdict::Error | Verdict::Deadlock)
-                && !conflicts.is_empty();
-            if harm.recurs_in(&found) {
-                return Ok(Trial::StillFails);
+            match self.apply_and_search(candidate).await? {
+                Trial::Verified { schedules, errors } if !errors.contains(&Conflict::Deadlock) => {
+                    return Ok(FixResult::Tried(
+                        candidate.clone(),
+                        Trial::Verified { schedules, errors },
+                    ));
+                }
+                Trial::Inapplicable => {}
+                trial => results.push((candidate.clone(), trial)),
             }
-            if !is_rejection && project.severity(found.verdict) == Severity::Failure {
-                return Ok(Trial::Partial(found.verdict));
+        }
+        let best =
+            results.into_iter().min_by_key(|(_, trial)| !matches!(trial, Trial::Verified { .. }));
+        Ok(best.map_or(FixResult::Untried, |(candidate, trial)| FixResult::Tried(candidate, trial)))
+    }
+
+    async fn apply_and_search(&mut self, candidate: &Candidate) -> Measured<Trial> {
+        let gate = self.runner.testbed.gate().clone();
+        match candidate {
+            Candidate::ForUpdate(label) => {
+                gate.set_rewrite(Some(Rewrite::ForUpdate(*label)));
+                let trial = self.search(Some(*label)).await;
+                gate.set_rewrite(None);
+                self.forget_rewrite(*label).await?;
+                trial
+            }
+            Candidate::Serializable => {
+                // New connections, because the open ones keep their isolation level.
+                self.runner.testbed.stop_all().await?;
+                gate.set_rewrite(Some(Rewrite::Serializable));
+                let trial = self.search(None).await;
+                gate.set_rewrite(None);
+                self.runner.testbed.stop_all().await?;
+                trial
+            }
+            Candidate::UniqueIndex { table, columns } => {
+                let statements = self.runner.testbed.stores[0].unique_index(table, columns);
+                let Some([create, drop]) = statements.filter(|_| self.runner.testbed.has_undo_log)
+                else {
+                    return Ok(Trial::Inapplicable);
+                };
+                self.runner.reset(&self.baseline.cast).await?;
+                if self.runner.testbed.stores[0].execute(&create).await.is_err() {
+                    return Ok(Trial::Inapplicable);
+                }
+                let trial = self.search(None).await;
+                self.runner.testbed.stores[0].execute(&drop).await?;
+                trial
+            }
+        }
+    }
+
+    /// Restarts the applications if one of their connections has prepared the rewritten statement.
+    async fn forget_rewrite(&mut self, label: Label) -> Measured<()> {
+        if self
+            .runner
+            .testbed
+            .gate()
+            .borrow()
+            .clients
+            .values()
+            .all(|client| client.connections == 0)
+        {
+            return Ok(());
+        }
+        let count =
+            |run: &Run| run.steps.iter().filter(|step| step.statement.label() == label).count();
+        for first in Role::OPERATIONS {
+            let before = self.baseline.starting_with(first);
+            if count(&self.runner.run(&self.baseline.cast, &before.plan).await?) < count(before) {
+                return self.runner.testbed.stop_all().await;
+            }
+        }
+        Ok(())
+    }
+
+    /// A run with the fix. If a connection had prepared the statement without it, the applications
+    /// are restarted, and the run is repeated.
+    async fn run_fixed(&mut self, plan: &Plan, label: Option<Label>) -> Measured<Run> {
+        let run = self.runner.run(&self.baseline.cast, plan).await?;
+        if !run.steps.iter().any(|step| Some(step.statement.label()) == label) {
+            return Ok(run);
+        }
+        self.runner.testbed.stop_all().await?;
+        self.runner.run(&self.baseline.cast, plan).await
+    }
+
+    /// `label` is that of the statement which the fix rewrites.
+    async fn search(&mut self, label: Option<Label>) -> Measured<Trial> {
+        let mut explorer = Explorer::new(self.runner.project().budget, Shard::WHOLE);
+        let mut own_plan = self.finding.run.plan.clone();
+        for first in Role::OPERATIONS {
+            let plan = self.baseline.cast.starting_with(first);
+            let mut run = self.run_fixed(&plan, label).await?;
+            // The first run after a restart fills caches, and so has steps that no other has.
+            if run.steps.len() != self.baseline.starting_with(first).steps.len() {
+                run = self.run_fixed(&plan, label).await?;
+            }
+            let before = self.baseline.starting_with(first);
+            if run.outcome.succeeded != before.outcome.succeeded
+                || !self.baseline.judge.judge(&run.outcome).is_empty()
+            {
+                let is_rejected = run
+                    .steps
+                    .iter()
+                    .any(|step| step.reply.is_error() && step.reply.conflict().is_none());
+                return Ok(if is_rejected {
+                    Trial::Inapplicable
+                } else {
+                    Trial::ChangesSerialRuns
+                });
+            }
+            let is_new = |step: &&Step| {
+                before.steps.iter().all(|old| old.statement.label() != step.statement.label())
+            };
+            if let Some(rewritten) =
+                run.steps.iter().filter(|step| step.statement.is_locking()).find(is_new)
+            {
+                own_plan
+                    .pauses
+                    .iter_mut()
+                    .filter(|pause| Some(pause.label) == label)
+                    .for_each(|pause| pause.label = rewritten.statement.label());
+            }
+            if first == Role::A || !self.baseline.is_symmetric {
+                explorer.branch_from(&run.plan, &run.traced());
+            }
+            explorer.observe(&run.traced());
+        }
+        let mut errors = BTreeSet::new();
+        let mut plans = BTreeSet::from([own_plan.clone()]);
+        let own_run = self.run_fixed(&own_plan, label).await?;
+        if let Some(trial) = self.judge(own_run.clone(), &mut errors).await? {
+            return Ok(trial);
+        }
+        while let Some(plan) = explorer.next(Depth::SinglePauses) {
+            let run = if plan == own_plan {
+                own_run.clone()
+            } else {
+                self.run_fixed(&plan, label).await?
+            };
+            explorer.record(&plan, &run.traced(), run.reached);
+            plans.insert(plan);
+            if let Some(trial) = self.judge(run, &mut errors).await? {
+                return Ok(trial);
+            }
+        }
+        let schedules = plans.len();
+        Ok(if explorer.coverage().pending[0] > 0 {
+            Trial::Unfinished { schedules }
+        } else {
+            Trial::Verified { schedules, errors }
+        })
+    }
+
+    /// The result of the trial, if this run ends it. Otherwise, it adds the errors of the loser.
+    async fn judge(
+        &mut self,
+        mut run: Run,
+        errors: &mut BTreeSet<Conflict>,
+    ) -> Measured<Option<Trial>> {
+        serial_runs::complete(self.runner, self.baseline, &mut run).await?;
+        let conflicts = run.conflicts();
+        for found in self.baseline.harms(&run) {
+            let is_rejection = Tier::of(&found) == Tier::Error && !conflicts.is_empty();
+            if self.finding.harm.recurs_in(&found) {
+                return Ok(Some(Trial::StillFails));
+            }
+            if !is_rejection && self.runner.project().severity(found.verdict) == Severity::Failure {
+                return Ok(Some(Trial::Partial(found.verdict)));
             }
         }
         errors.extend(conflicts);
+        Ok(None)
     }
-    let coverage = explorer.coverage();
-    let schedules = coverage.run[0];
-    Ok(if coverage.pending[0] > 0 || schedules == 0 {
-        Trial::Unfinished { schedules }
-    } else {
-        Trial::Verified { schedules, errors }
-    })
 }

@@ -1,45 +1,53 @@
-//! Checks every pair of operations on one set of testbeds, and diagnoses the findings.
+//! Checks every pair of operations on one set of testbeds.
 
-use std::{collections::BTreeSet, ptr};
+use std::{mem, ptr};
 
-use futures_util::future::try_join_all;
-use tokio::time::Instant;
+use tokio::time::{Duration, Instant};
+
+use locklab_report::{counted, provenance};
 
 use crate::{
     app::{
-        diagnosis::{explanation::FixResult, source_lines::SourceLines},
-        judge::{baseline::Baseline, verdict::Severity},
+        judge::verdict::Severity,
         project::settings::Project,
         run::{
-            actors::Conditions,
             cast::Cast,
             ids::{Role, Slot},
             runner::Runner,
         },
         search::{
-            findings::{CheckResult, Finding, FollowUp, PairResult, TestbedFacts},
-            fix_trial,
-            schedules::Search,
-            serial_runs,
+            findings::{CheckResult, OUT_OF_TIME, PairResult, TestbedFacts},
+            measurement,
+            schedules::{Announce, Phase, Search},
+            turns::{Turn, Turns},
         },
-        statement::parsed::Label,
         testbed::{commands::refusals, context::Context, isolation, servers::Testbed},
         waits,
     },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
-use locklab_report::provenance;
 
-/// The most findings that get source lines and a trial of their fix.
-const DIAGNOSED_MAX: usize = 5;
-/// How often a pair starts over with a longer wait, after a write came too late.
-const LATE_WRITES_MAX: usize = 2;
+/// How often a pair starts over, after a write came too late or the application kept state.
+const RESTARTS_MAX: usize = 2;
+/// With `--time`, the part of it that is kept for the source lines and fixes of failures.
+const FOLLOW_UP_SHARE: u32 = 5;
+/// How many runs a pair is expected to take, before it has been measured.
+const EXPECTED_RUNS: usize = 12;
 
 pub(crate) struct Check<'a> {
     pub context: &'a Context<'a>,
     pub runners: Vec<Runner<'a>>,
     pub result: CheckResult<'a>,
-    deadline: Option<Instant>,
+    turns: Turns<'a>,
+    /// How many pairs there are.
+    count: usize,
+}
+
+/// What became of a turn.
+enum Turned {
+    Paused { has_failure: bool },
+    Ended,
+    MustRestart,
 }
 
 impl<'a> Check<'a> {
@@ -58,21 +66,29 @@ impl<'a> Check<'a> {
             let seed = runners[0].testbed.seed.clone();
             runners.push(Runner::new(Testbed::start(context, seed).await?));
         }
-        let deadline = context.project.time.map(|time| Instant::now() + time);
         let result = CheckResult {
             project: context.project,
             pairs: Vec::new(),
             unchecked: Vec::new(),
+            independent: Vec::new(),
             aborted: None,
             timestamp,
             testbed: TestbedFacts::default(),
         };
-        Ok(Self { context, runners, result, deadline })
+        let mut check = Self { context, runners, result, turns: Turns::default(), count: 0 };
+        casts(context.project).into_iter().for_each(|cast| check.add(cast, 0));
+        Ok(check)
+    }
+
+    /// Adds a pair that gets its first turn in this round.
+    pub(crate) fn add(&mut self, cast: Cast<'a>, round: usize) {
+        self.count += 1;
+        self.turns.add(cast, round);
     }
 
     /// The result so far.
     pub(crate) fn result(&mut self) -> &CheckResult<'a> {
-        let Runner { testbed, calibration, .. } = &self.runners[0];
+        let testbed = &self.runners[0].testbed;
         let traffic = testbed.gate().borrow();
         let background = traffic
             .application_idle
@@ -81,7 +97,11 @@ impl<'a> Check<'a> {
             .filter(|(label, _)| traffic.background.contains(label));
         self.result.testbed = TestbedFacts {
             versions: testbed.versions.clone(),
-            restart_reason: calibration.restart_reason.clone(),
+            restart_reason: self
+                .result
+                .pairs
+                .iter()
+                .find_map(|pair| pair.calibration.restart_reason.clone()),
             copy_reason: self.context.copy_reason(),
             is_seed_reused: testbed.seed.as_ref().is_some_and(|seed| seed.is_reused),
             background_statements: traffic.background.len(),
@@ -96,89 +116,183 @@ impl<'a> Check<'a> {
         &self.result
     }
 
-    pub(crate) async fn search(&mut self) -> Measured<()> {
-        let casts = casts(self.context.project);
-        let count = casts.len();
-        for (number, cast) in casts.into_iter().enumerate() {
-            // Each pair gets an equal share of the time that is left.
-            let share = |end: Instant| {
-                Instant::now()
-                    + end.saturating_duration_since(Instant::now()) / (count - number) as u32
-            };
-            let had_undo_log = self.context.copy_reason().is_none();
-            match self.search_with_retries(&cast, self.deadline.map(share)).await {
-                Err(Inconclusive(reason))
-                    if count > 1
-                        && number > 0
-                        && had_undo_log == self.context.copy_reason().is_none() =>
-                {
-                    self.result.unchecked.push((cast, reason));
-                    for runner in &mut self.runners {
-                        runner.testbed.recover().await?;
-                    }
-                }
-                searched => searched?,
-            }
+    /// Searches until every pair is done, or the time is up.
+    pub(crate) async fn search(&mut self, announce: Announce<'_>) -> Measured<()> {
+        let context = self.context;
+        context.start_clock();
+        context.within_time(Box::pin(self.take_turns(announce))).await.transpose()?;
+        if self.turns.iter().len() == 0 {
+            return self.require_evidence().await;
         }
-        self.require_evidence().await
+        while let Some(Turn { cast, pair, .. }) = self.turns.remove() {
+            let reason = match pair
+                .map(|pair| &mut self.result.pairs[pair])
+                .filter(|pair| pair.schedules() > 0)
+            {
+                Some(pair) => {
+                    pair.progress.is_out_of_time = true;
+                    pair.progress.is_unfinished = false;
+                    pair.progress.has_suspect.then_some(
+                        "--time was up before its last schedule was judged. Raise --time",
+                    )
+                }
+                None => Some(OUT_OF_TIME),
+            };
+            self.result.unchecked.extend(reason.map(|reason| (cast, reason.to_owned())));
+        }
+        Ok(())
     }
 
-    async fn search_with_retries(
-        &mut self,
-        cast: &Cast<'a>,
-        deadline: Option<Instant>,
-    ) -> Measured<()> {
-        let searched = self.result.pairs.len();
-        for _ in 0..LATE_WRITES_MAX {
-            let result = self.search_pair(cast, deadline).await;
-            let late = self
+    /// When the search must end, so that the failures can still be diagnosed.
+    fn end(&self) -> Option<Instant> {
+        let has_failure = self.result.pairs.iter().any(|pair| pair.failures().next().is_some());
+        let kept =
+            if has_failure { self.context.project.time? / FOLLOW_UP_SHARE } else { Duration::ZERO };
+        Some(self.context.deadline()? - kept)
+    }
+
+    async fn take_turns(&mut self, announce: Announce<'_>) -> Measured<()> {
+        while self.turns.iter().len() > 0 && self.end().is_none_or(|end| Instant::now() < end) {
+            self.show_status();
+            let had_undo_log = self.context.copy_reason().is_none();
+            let turned = self.take_turn(announce).await;
+            let was_late = self
                 .runners
                 .iter_mut()
-                .map(|it| std::mem::take(&mut it.calibration.background.was_late));
-            if late.filter(|it| *it).count() == 0 {
-                return result;
+                .filter_map(|runner| {
+                    mem::take(&mut runner.calibration.background.was_late).then_some(())
+                })
+                .count()
+                > 0;
+            let Some(turn) = self.turns.front() else { break };
+            if let Some(pair) = turn.pair.filter(|_| turn.phase.is_some()) {
+                self.result.pairs[pair].calibration = self.runners[0].calibration.clone();
             }
-            self.result.pairs.truncate(searched);
-            let timing = &mut self.runners[0].calibration.timing;
-            timing.linger =
-                timing.linger.max(waits::LATE_WRITE) + timing.linger.min(waits::LATE_WRITE);
+            let reason = match turned {
+                Ok(Turned::Paused { has_failure }) => {
+                    self.turns.requeue(has_failure);
+                    continue;
+                }
+                Ok(Turned::Ended) => {
+                    self.turns.remove();
+                    continue;
+                }
+                Ok(Turned::MustRestart) => "its serial runs keep changing".to_owned(),
+                Err(Inconclusive(reason)) if was_late => {
+                    let linger = &mut self.runners[0].calibration.timing.linger;
+                    *linger += waits::LATE_WRITE;
+                    reason
+                }
+                Err(Inconclusive(reason)) => {
+                    turn.restarts = RESTARTS_MAX;
+                    reason
+                }
+            };
+            if let Some(pair) = turn.pair.filter(|_| was_late) {
+                self.result.pairs[pair].findings.clear();
+            }
+            if turn.restarts < RESTARTS_MAX {
+                turn.restarts += 1;
+                turn.phase = None;
+                turn.calibration = Some(self.runners[0].calibration.clone());
+                continue;
+            }
+            // What stops the very first turn is mostly wrong with the whole project.
+            let is_first = self.result.pairs.len() == usize::from(turn.pair.is_some())
+                && self.result.unchecked.is_empty();
+            if is_first || had_undo_log != self.context.copy_reason().is_none() {
+                return inconclusive(reason);
+            }
+            self.result.unchecked.extend(self.turns.remove().map(|turn| (turn.cast, reason)));
+            for runner in &mut self.runners {
+                runner.testbed.recover().await?;
+            }
         }
-        let result = self.search_pair(cast, deadline).await;
-        if self.runners.iter().any(|it| it.calibration.background.was_late) {
-            self.result.pairs.truncate(searched);
-        }
-        result
+        Ok(())
     }
 
-    async fn search_pair(&mut self, cast: &Cast<'a>, deadline: Option<Instant>) -> Measured<()> {
-        let names = cast.names().map_or_else(|| "the operation".to_owned(), |it| it.join(" and "));
-        self.context.progress(format!("Running {names} without concurrency"));
-        let runner = &mut self.runners[0];
-        let tables: Vec<_> =
-            runner.testbed.stores.iter().flat_map(|it| it.tables.clone()).collect();
-        let baseline = serial_runs::measure(runner, cast.clone()).await;
-        // With a copy, the operation may create the table that is to be ignored.
-        if self.context.copy_reason().is_none() {
-            runner.ignored.check(&tables)?;
-        }
-        let result = PairResult::new(baseline?);
+    async fn take_turn(&mut self, announce: Announce<'_>) -> Measured<Turned> {
+        let end = self.end();
+        let Self { turns, result, runners, .. } = self;
+        let Some(turn) = turns.next() else { return Ok(Turned::Ended) };
+        let pair = match turn.pair.filter(|_| turn.phase.is_some()) {
+            Some(pair) => {
+                runners[0].calibration = result.pairs[pair].calibration.clone();
+                pair
+            }
+            None => {
+                let Some(measured) =
+                    measurement::measure(runners, result, &turn.cast, turn.calibration.take())
+                        .await?
+                else {
+                    return Ok(Turned::Ended);
+                };
+                let pair = *turn.pair.get_or_insert(result.pairs.len());
+                result.pairs.splice(pair..result.pairs.len().min(pair + 1), [measured]);
+                pair
+            }
+        };
         // A retry of symmetric actors has the same schedules as the pair before it.
-        let is_covered = |it: &PairResult<'_>| {
-            it.baseline.is_symmetric && it.baseline.cast.names() == cast.names()
+        let is_covered = |other: &PairResult<'_>| {
+            !other.baseline.cast.is_retry
+                && other.baseline.is_symmetric
+                && other.baseline.cast.names() == turn.cast.names()
         };
-        let explores_pauses = !(cast.is_retry && self.result.pairs.iter().any(is_covered));
-        let is_skipped = result.skip.is_some();
-        self.result.pairs.push(result);
-        let Some(result) = self.result.pairs.last_mut().filter(|_| !is_skipped) else {
-            return Ok(());
-        };
-        result.progress.is_unfinished = true;
-        if explores_pauses {
-            warm_up_others(&mut self.runners, &mut result.baseline).await?;
+        let explores_pauses = !(turn.cast.is_retry && result.pairs.iter().any(is_covered));
+        let result = &mut result.pairs[pair];
+        if result.skip.is_some() {
+            return Ok(Turned::Ended);
         }
-        Search { runners: &mut self.runners, result, deadline }.run(explores_pauses).await?;
-        result.progress.is_unfinished = false;
-        Ok(())
+        result.progress.is_unfinished = true;
+        if turn.phase.is_none() && explores_pauses {
+            measurement::warm_up_others(runners, &mut result.baseline).await?;
+        }
+        let schedules = turn.schedules();
+        let phase = turn.phase.get_or_insert_default();
+        let mut search = Search { runners, result, phase, explores_pauses, announce, end };
+        if !search.turn(schedules).await? {
+            return Ok(Turned::MustRestart);
+        }
+        turn.remaining = search.remaining();
+        result.progress.is_unfinished = !matches!(phase, Phase::Done);
+        Ok(match phase {
+            Phase::Done => Turned::Ended,
+            _ => Turned::Paused { has_failure: result.failures().next().is_some() },
+        })
+    }
+
+    fn show_status(&self) {
+        let Runner { runs, busy, .. } = self.runners[0];
+        let left: usize = self
+            .turns
+            .iter()
+            .map(|turn| if turn.phase.is_some() { turn.remaining } else { EXPECTED_RUNS })
+            .sum();
+        let estimate =
+            busy.checked_div(runs).map(|each| each * left as u32 / self.runners.len() as u32);
+        let allowed = self
+            .context
+            .deadline()
+            .map(|deadline| deadline.saturating_duration_since(Instant::now()));
+        let mut parts = vec![format!(
+            "{} of {} done",
+            self.count - self.turns.iter().len(),
+            counted(self.count as u64, "pair", "pairs")
+        )];
+        let failures = self
+            .result
+            .causes()
+            .iter()
+            .filter(|cause| cause[0].1.severity == Severity::Failure)
+            .count();
+        parts.push(counted(failures as u64, "finding", "findings"));
+        parts.extend(estimate.into_iter().chain(allowed).min().map(|left| {
+            match left.as_secs() + 1 {
+                left @ ..120 => format!("about {left} s left"),
+                left => format!("about {} min left", left.div_ceil(60)),
+            }
+        }));
+        self.context.set_status(format!(" ({})", parts.join(", ")));
     }
 
     /// A pass needs evidence that each operation, and the worker, did something.
@@ -197,8 +311,12 @@ impl<'a> Check<'a> {
                 .iter()
                 .flat_map(|pair| pair.baseline.serial.iter().map(move |run| (pair, run)))
         };
-        for operation in
-            self.context.project.operations.iter().filter(|_| self.context.project.replay.is_none())
+        for operation in self
+            .context
+            .project
+            .operations()
+            .iter()
+            .filter(|_| self.context.project.replay.is_none())
         {
             let own = runs().flat_map(|(pair, run)| {
                 let roles =
@@ -220,7 +338,7 @@ impl<'a> Check<'a> {
             }
         }
         // The report explains a request that has succeeded without doing its work.
-        if self.context.project.operations.iter().any(|it| self.result.idleness(it).is_some()) {
+        if self.context.project.operations().iter().any(|it| self.result.idleness(it).is_some()) {
             return Ok(());
         }
         if self.context.project.worker.is_some() && !runs().any(|(_, run)| run.has_job()) {
@@ -241,77 +359,20 @@ impl<'a> Check<'a> {
 
     /// Ends the search early. The pairs that it has not reached get a row in the report too.
     pub(crate) fn abort(&mut self, reason: String) {
-        let CheckResult { project, pairs, unchecked, aborted, .. } = &mut self.result;
-        let known = pairs
-            .iter()
-            .map(|pair| &pair.baseline.cast)
-            .chain(unchecked.iter().map(|(cast, _)| cast));
-        let known: Vec<_> = known.map(|cast| (cast.names(), cast.is_retry)).collect();
-        let unreached = casts(project)
-            .into_iter()
-            .filter(|cast| !known.contains(&(cast.names(), cast.is_retry)));
-        unchecked
-            .extend(unreached.map(|cast| (cast, "the check ended before this pair".to_owned())));
-        *aborted = Some(reason);
-    }
-
-    /// Finds source lines, and then tries fixes. `preview` is called before each trial.
-    pub(crate) async fn diagnose(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Measured<()> {
-        let findings =
-            self.result.findings().into_iter().filter(|(_, it)| it.severity != Severity::Note);
-        let places: Vec<(usize, usize)> =
-            findings.map(|(place, _)| place).take(DIAGNOSED_MAX).collect();
-        let is_replay = self.context.project.replay.is_some();
-        for &(pair, index) in &places {
-            self.context.progress("Finding the source lines");
-            let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
-            let Finding { run, diagnosis, follow_up: FollowUp { sources, fix, .. }, .. } =
-                &mut findings[index];
-            *sources =
-                SourceLines::find(&mut self.runners[0], &baseline.cast, run, &diagnosis.culprits)
-                    .await?;
-            if diagnosis.explanation.as_ref().is_some_and(|it| !it.candidates.is_empty())
-                && !is_replay
-            {
-                *fix = FixResult::Pending;
-            }
+        while let Some(turn) = self.turns.remove() {
+            self.result.unchecked.extend(
+                turn.pair
+                    .is_none()
+                    .then(|| (turn.cast, "the check ended before this pair".to_owned())),
+            );
         }
-        for (pair, index) in places {
-            let is_late = self.deadline.is_some_and(|it| Instant::now() >= it);
-            if self.result.pairs[pair].findings[index].follow_up.fix != FixResult::Pending
-                || is_late
-            {
-                continue;
-            }
-            preview(self.result());
-            self.context.progress("Trying a fix");
-            let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
-            let Finding { harm, diagnosis, follow_up: FollowUp { fix, .. }, .. } =
-                &mut findings[index];
-            let candidates = diagnosis.explanation.as_ref().map_or(&[][..], |it| &it.candidates);
-            *fix = fix_trial::try_fixes(
-                &mut self.runners[0],
-                baseline,
-                harm,
-                candidates,
-                self.deadline,
-            )
-            .await?;
-        }
-        Ok(())
-    }
-
-    pub(crate) fn abandon_fixes(&mut self) {
-        let findings = self.result.pairs.iter_mut().flat_map(|it| &mut it.findings);
-        findings
-            .filter(|it| it.follow_up.fix == FixResult::Pending)
-            .for_each(|it| it.follow_up.fix = FixResult::Untried);
+        self.result.aborted = Some(reason);
     }
 }
 
 /// Each operation against itself comes first, because its failure is the easiest to explain.
 fn casts(project: &Project) -> Vec<Cast<'_>> {
-    let operations = &project.operations;
+    let operations = project.operations();
     if let Some(replay) = &project.replay {
         return vec![Cast::named(project, replay.operations.as_ref(), replay.is_retry)];
     }
@@ -324,37 +385,4 @@ fn casts(project: &Project) -> Vec<Cast<'_>> {
         casts.extend(operations[index + 1..].iter().map(|other| Cast::pair(project, [one, other])));
     }
     casts
-}
-
-/// Gives each further testbed its first runs. Values that differ between testbeds, such as ports,
-/// thereby count as generated.
-async fn warm_up_others(runners: &mut [Runner<'_>], baseline: &mut Baseline<'_>) -> Measured<()> {
-    let [first, others @ ..] = runners else { return Ok(()) };
-    let background: BTreeSet<Label> = first.testbed.gate().borrow().background.clone();
-    let cast = &baseline.cast;
-    let runs = others.iter_mut().map(async |runner| {
-        runner.calibration = first.calibration.clone();
-        runner.testbed.gate().add_background(&background);
-        let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
-        runner.run_under(cast, &cast.starting_with(Role::A), &warm_up).await?;
-        runner.testbed.gate().forget_idle_statements();
-        Measured::Ok([
-            runner.run(cast, &cast.starting_with(Role::A)).await?,
-            runner.run(cast, &cast.starting_with(Role::B)).await?,
-        ])
-    });
-    for (role, run) in try_join_all(runs)
-        .await?
-        .into_iter()
-        .flat_map(|runs| Role::OPERATIONS.into_iter().zip(runs))
-    {
-        if run.outcome.succeeded != baseline.starting_with(role).outcome.succeeded {
-            return inconclusive(
-                "an operation ends differently on a second testbed, probably because the two share files or \
-                 another server. Omit --jobs",
-            );
-        }
-        baseline.add_reference(run);
-    }
-    Ok(())
 }

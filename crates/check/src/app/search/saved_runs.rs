@@ -34,6 +34,8 @@ pub(crate) struct SavedResult {
     catalog: Catalog,
     pairs: Vec<SavedPair>,
     unchecked: Vec<(SavedCast, String)>,
+    #[serde(default)]
+    independent: Vec<SavedCast>,
     aborted: Option<String>,
 }
 
@@ -66,6 +68,7 @@ impl SavedCheck {
             catalog,
             pairs: result.pairs.iter().filter_map(pair).collect(),
             unchecked: result.unchecked.iter().map(|(it, why)| (cast(it), why.clone())).collect(),
+            independent: result.independent.iter().map(cast).collect(),
             aborted: result.aborted.clone(),
         }))
     }
@@ -78,7 +81,7 @@ impl SavedCheck {
 impl SavedResult {
     /// Parses, observes, judges and diagnoses the runs, as the check that made them did.
     pub(crate) fn judge(self, project: &Project) -> CheckResult<'_> {
-        let Self { testbed, catalog, pairs, unchecked, aborted } = self;
+        let Self { testbed, catalog, pairs, unchecked, independent, aborted } = self;
         let cast = |(names, is_retry): SavedCast| Cast::named(project, names.as_ref(), is_retry);
         let ignored = Ignored::new(&project.ignore, testbed.heartbeats.clone());
         let judge_pair = |mut saved: SavedPair| {
@@ -94,16 +97,17 @@ impl SavedResult {
                 serial,
                 saved.evidence.order_varies,
             );
-            for run in saved.evidence.runs_mut() {
-                observation::observe(run, &baseline.cast, &ignored);
-            }
+
             let mut pair = PairResult::new(baseline);
             pair.progress = saved.progress;
-            for entry in saved.evidence.entries {
+            for mut entry in saved.evidence.entries {
+                for run in entry.runs_mut() {
+                    observation::observe(run, &pair.baseline.cast, &ignored);
+                }
                 match entry {
                     Entry::Reference(run) => pair.baseline.add_reference(run),
-                    Entry::Schedule(examination) => drop(pair.add_schedule(&examination)),
-                    Entry::Orders => drop(pair.compare_orders()),
+                    Entry::Schedule(examination) => pair.add_schedule(&examination),
+                    Entry::Orders => pair.compare_orders(),
                 }
             }
             for (verdict, number, follow_up) in saved.follow_ups {
@@ -119,6 +123,7 @@ impl SavedResult {
             project,
             pairs: pairs.into_iter().map(judge_pair).collect(),
             unchecked: unchecked.into_iter().map(|(it, reason)| (cast(it), reason)).collect(),
+            independent: independent.into_iter().map(cast).collect(),
             aborted,
             timestamp: String::new(),
             testbed,

@@ -1,22 +1,27 @@
 //! Runs the schedules that the explorer chooses for one pair of operations, and the faults of an
 //! idempotent one.
 
-use std::collections::BTreeSet;
+use std::{
+    collections::{BTreeSet, VecDeque},
+    iter,
+};
 
 use futures_util::future::try_join_all;
-use tokio::time::{Duration, Instant};
+use tokio::time::Instant;
 
 use crate::{
     app::{
         judge::{
             evidence::Examination,
+            excuse::Excuse,
             verdict::{Severity, Verdict},
             verdict_rules::Harm,
         },
         run::{
             actors::{Conditions, Pace},
+            cast::Cast,
             history::Run,
-            ids::Role,
+            ids::{Role, Slot},
             plan::{Fault, FaultKind, Pause, Plan, TracedStep},
             replay_flag::Replay,
             runner::Runner,
@@ -24,13 +29,13 @@ use crate::{
         },
         search::{
             confirmation,
-            explorer::{Depth, Explorer},
-            findings::{FINDINGS_MAX, PairResult},
-            serial_runs::sample,
+            explorer::{Budget, Depth, Explorer},
+            findings::{Finding, PairResult, Progress},
+            serial_runs::{self, sample},
         },
         statement::{parsed::Label, sql_facts::Kind},
     },
-    engine::{flags::seconds, inconclusive::Measured},
+    engine::inconclusive::Measured,
 };
 
 /// How often a replayed schedule must pass: usually, and if the order of statements varies.
@@ -39,44 +44,129 @@ const VARYING_REPLAY_PASSES: usize = 30;
 /// How often each single pause runs if the order of statements varies.
 const VARYING_ROUNDS: usize = 5;
 
-pub(crate) struct Search<'s, 'a> {
+/// Receives each failure as soon as it is confirmed.
+pub(crate) type Announce<'a> = &'a dyn Fn(&Finding, &Cast<'_>);
+
+/// What a pair's next turn goes on with.
+#[derive(Default)]
+pub(super) enum Phase {
+    #[default]
+    Start,
+    Faults(VecDeque<Fault>),
+    Pauses(Box<Explorer>),
+    End,
+    Done,
+}
+
+/// One turn of a pair.
+pub(super) struct Search<'s, 'a> {
     /// The first one also runs the serial orders and the replays.
     pub runners: &'s mut [Runner<'a>],
     pub result: &'s mut PairResult<'a>,
-    pub deadline: Option<Instant>,
+    pub phase: &'s mut Phase,
+    /// False if an earlier pair has the same schedules.
+    pub explores_pauses: bool,
+    pub announce: Announce<'s>,
+    /// No schedule starts after this.
+    pub end: Option<Instant>,
 }
 
 impl Search<'_, '_> {
-    /// `explores_pauses` is false if an earlier search has covered them.
-    pub(crate) async fn run(&mut self, explores_pauses: bool) -> Measured<()> {
-        let serial = &self.result.baseline.serial;
+    /// Runs about this many schedules, or ends the search. Returns false if the serial runs have
+    /// become invalid, so that the pair must start over.
+    pub(super) async fn turn(&mut self, schedules: usize) -> Measured<bool> {
+        let limit = self.result.schedules() + schedules;
+        loop {
+            let may_go_on =
+                self.result.schedules() < limit && self.end.is_none_or(|end| Instant::now() < end);
+            let is_exhausted = self.remaining() == 0;
+            match self.phase {
+                Phase::Start => *self.phase = self.start().await?,
+                Phase::Faults(_) if may_go_on => self.inject_fault().await?,
+                Phase::Pauses(_) if may_go_on || is_exhausted => self.explore().await?,
+                Phase::End => return self.finish().await,
+                _ => return Ok(true),
+            }
+        }
+    }
 
-        if let Some(run) = serial.iter().find(|it| it.outcome.violation.is_some()).cloned() {
+    async fn start(&mut self) -> Measured<Phase> {
+        if let Some(run) =
+            self.result.baseline.serial.iter().find(|run| run.outcome.violation.is_some()).cloned()
+        {
             self.examine(run, &Conditions::default()).await?;
             if self.result.failures().next().is_some() {
-                return Ok(());
+                return Ok(Phase::Done);
             }
         }
         if let Some(replay) = &self.runners[0].project().replay
             && self.replay(replay).await?
         {
-            return Ok(());
+            return Ok(Phase::Done);
         }
-        if self.result.baseline.cast.is_retry {
-            self.inject_faults().await?;
+        if !self.result.baseline.cast.is_retry {
+            return Ok(self.pauses());
         }
-        if explores_pauses && self.result.failures().next().is_none() {
-            self.explore().await?;
-            self.find_window_end().await?;
-        }
-        self.compare_orders().await
+        let twice = self.result.baseline.starting_with(Role::A).clone();
+        self.result.progress.faults += 1;
+        self.examine(twice, &Conditions::default()).await?;
+        let mut faults = faults(self.result.baseline.alone(Role::A));
+        faults.retain(|fault| self.runners[0].project().shard.owns(fault.step));
+        self.result.progress.faults_left_out = faults.len();
+        Ok(Phase::Faults(faults.into()))
     }
 
-    fn is_out_of_time(&mut self) -> bool {
-        let is_late =
-            self.deadline.is_some_and(|it| Instant::now() >= it) && self.result.schedules() > 0;
-        self.result.progress.is_out_of_time |= is_late;
-        is_late
+    fn pauses(&mut self) -> Phase {
+        if !self.explores_pauses
+            || self.result.baseline.cast.is_retry && self.result.failures().next().is_some()
+        {
+            return Phase::End;
+        }
+        let project = self.runners[0].project();
+        let baseline = &self.result.baseline;
+        let mut explorer = Explorer::new(project.budget, project.shard);
+        baseline.serial.iter().for_each(|run| explorer.observe(&run.traced()));
+        for run in &baseline.serial[..if baseline.is_symmetric { 1 } else { 2 }] {
+            explorer.branch_from(&run.plan, &pausable(run, &baseline.serial));
+        }
+        self.result.progress.coverage = explorer.coverage();
+        Phase::Pauses(Box::new(explorer))
+    }
+
+    /// How many of the known schedules will still run.
+    pub(super) fn remaining(&mut self) -> usize {
+        let depth = self.depth();
+        match self.phase {
+            Phase::Faults(faults) => faults.len(),
+            Phase::Pauses(explorer) if !self.result.is_saturated() => explorer.remaining(depth),
+            _ => 0,
+        }
+    }
+
+    async fn finish(&mut self) -> Measured<bool> {
+        let baseline = &mut self.result.baseline;
+        let runner = &mut self.runners[0];
+        // An application that has begun to refuse everything, as a rate limit does, looks like one that aborts.
+        if self.result.excuses.contains_key(&Excuse::Abort)
+            && runner.project().serve.is_some()
+            && !serial_runs::is_repeatable(runner, baseline).await?
+        {
+            return Ok(false);
+        }
+        if baseline.cast.has_one_operation()
+            && !runner.project().invariants.is_empty()
+            && self.result.findings.is_empty()
+        {
+            let alone = runner.run(&baseline.cast, &baseline.cast.alone(Role::A)).await?;
+            if alone.outcome.violation.is_some() {
+                baseline.add_reference(alone.clone());
+                self.examine(alone, &Conditions::default()).await?;
+            }
+        }
+        self.find_window_end().await?;
+        self.compare_orders().await?;
+        *self.phase = Phase::Done;
+        Ok(true)
     }
 
     /// Returns false if the statements have changed, so that the schedule no longer applies.
@@ -139,85 +229,74 @@ impl Search<'_, '_> {
         Conditions { fault, lasting_keys, ..Conditions::default() }
     }
 
-    /// Runs the operation twice: once undisturbed, and then with each fault in the first run.
-    async fn inject_faults(&mut self) -> Measured<()> {
-        let twice = self.result.baseline.starting_with(Role::A).clone();
+    /// Runs the operation twice, with the next fault in the first run.
+    async fn inject_fault(&mut self) -> Measured<()> {
+        let Phase::Faults(faults) = self.phase else { return Ok(()) };
+        let Budget { schedules, covers_single_pauses } = self.runners[0].project().budget;
+        let Progress { faults: injected, faults_missed, .. } = self.result.progress;
+        // The undisturbed run counts among the injected ones.
+        let is_over = self.result.failures().next().is_some()
+            || !covers_single_pauses && injected + faults_missed > schedules;
+        let Some(fault) = faults.pop_front().filter(|_| !is_over) else {
+            *self.phase = self.pauses();
+            return Ok(());
+        };
+        self.runners[0]
+            .testbed
+            .context
+            .progress(format!("Interrupting {}", self.result.baseline.cast.title(Slot::A)));
+        let conditions = self.conditions(Some(fault));
+        let plan = self.plan_with(Some(fault), Role::A);
+        let run = self.runners[0].run_under(&self.result.baseline.cast, &plan, &conditions).await?;
+        self.result.progress.faults_left_out -= 1;
+        if !run.is_complete() {
+            self.result.progress.faults_missed += 1;
+            return Ok(());
+        }
         self.result.progress.faults += 1;
-        self.examine(twice, &Conditions::default()).await?;
-        let project = self.runners[0].project();
-        let mut faults = faults(self.result.baseline.alone(Role::A));
-        faults.retain(|fault| project.shard.owns(fault.step));
-        let limit =
-            if project.budget.covers_single_pauses { usize::MAX } else { project.budget.schedules };
-        self.result.progress.faults_left_out = faults.len();
-        for (number, fault) in faults.iter().enumerate() {
-            if self.result.failures().next().is_some() || number >= limit || self.is_out_of_time() {
-                break;
+        self.examine(run, &conditions).await
+    }
+
+    /// Runs the next schedule on each testbed.
+    async fn explore(&mut self) -> Measured<()> {
+        let depth = self.depth();
+        let remaining = self.remaining();
+        let Phase::Pauses(explorer) = self.phase else { return Ok(()) };
+        let plans: Vec<Plan> = iter::from_fn(|| explorer.next(depth))
+            .take(self.runners.len().min(remaining))
+            .collect();
+        if plans.is_empty() {
+            *self.phase = Phase::End;
+            return Ok(());
+        }
+        let cast = &self.result.baseline.cast;
+        let done = self.result.schedules();
+        self.runners[0].testbed.context.progress(format!(
+            "Searching {}: {done} of {} schedules",
+            cast.name(),
+            done + remaining
+        ));
+        let calibration = self.runners[0].calibration.clone();
+        let runs = self.runners.iter_mut().zip(&plans).map(|(runner, plan)| {
+            runner.calibration.clone_from(&calibration);
+            runner.run(cast, plan)
+        });
+        for run in try_join_all(runs).await? {
+            // The schedules so far have run only once, which is then too few.
+            if self.result.baseline.learn_order(&run) && self.result.findings.is_empty() {
+                *self.phase = self.pauses();
+                return Ok(());
             }
-            self.runners[0].testbed.context.progress(format!(
-                "Interrupting the operation: {number} of {} faults",
-                faults.len()
-            ));
-            let conditions = self.conditions(Some(*fault));
-            let plan = self.plan_with(Some(*fault), Role::A);
-            let run =
-                self.runners[0].run_under(&self.result.baseline.cast, &plan, &conditions).await?;
-            self.result.progress.faults_left_out -= 1;
+            let Phase::Pauses(explorer) = self.phase else { break };
+            explorer.record(&run.plan, &pausable(&run, &self.result.baseline.serial), run.reached);
+            self.result.progress.coverage = explorer.coverage();
             if run.is_complete() {
-                self.result.progress.faults += 1;
-                self.examine(run, &conditions).await?;
-            } else {
-                self.result.progress.faults_missed += 1;
+                let plan = run.plan.clone();
+                self.examine(run, &Conditions::default()).await?;
+                self.repeat_if_varying(&plan).await?;
             }
         }
         Ok(())
-    }
-
-    async fn explore(&mut self) -> Measured<()> {
-        let project = self.runners[0].project();
-        let baseline = &self.result.baseline;
-        let mut explorer = Explorer::new(project.budget, project.shard);
-        let steady = steady_labels(&baseline.serial);
-        baseline.serial.iter().for_each(|run| explorer.observe(&run.traced()));
-        for run in &baseline.serial[..if baseline.is_symmetric { 1 } else { 2 }] {
-            explorer.branch_from(&run.plan, &pausable(run, &steady));
-        }
-        let mut spent = Duration::ZERO;
-        let mut attempts = 0;
-        loop {
-            self.result.progress.coverage = explorer.coverage();
-            let depth = self.depth();
-            let remaining = explorer.remaining(depth);
-            if remaining == 0 || self.result.findings.len() >= FINDINGS_MAX || self.is_out_of_time()
-            {
-                return Ok(());
-            }
-            self.show_progress(remaining, spent.checked_div(attempts));
-            let plans: Vec<Plan> =
-                std::iter::from_fn(|| explorer.next(depth)).take(self.runners.len()).collect();
-            if plans.is_empty() {
-                return Ok(());
-            }
-            attempts += plans.len() as u32;
-            let calibration = self.runners[0].calibration.clone();
-            let cast = &self.result.baseline.cast;
-            let runs = self.runners.iter_mut().zip(&plans).map(|(runner, plan)| {
-                runner.calibration.clone_from(&calibration);
-                runner.run(cast, plan)
-            });
-            let started = Instant::now();
-            let runs = try_join_all(runs).await?;
-            spent += started.elapsed();
-            for run in runs {
-                explorer.record(&run.plan, &pausable(&run, &steady), run.reached);
-                self.result.progress.coverage = explorer.coverage();
-                if run.is_complete() {
-                    let plan = run.plan.clone();
-                    self.examine(run, &Conditions::default()).await?;
-                    self.repeat_if_varying(&plan).await?;
-                }
-            }
-        }
     }
 
     async fn repeat_if_varying(&mut self, plan: &Plan) -> Measured<()> {
@@ -227,7 +306,7 @@ impl Search<'_, '_> {
             1
         };
         for _ in 1..rounds {
-            if self.result.failures().next().is_none() && !self.is_out_of_time() {
+            if self.result.failures().next().is_none() {
                 let run = self.runners[0].run(&self.result.baseline.cast, plan).await?;
                 self.examine(run, &Conditions::default()).await?;
             }
@@ -235,72 +314,42 @@ impl Search<'_, '_> {
         Ok(())
     }
 
-    /// After a lesser finding, the search goes on further, because a worse one would outrank it.
+    /// After a finding, every schedule with one pause still runs, because it may show another cause.
+    /// After a mere error, a worse finding may need two.
     fn depth(&self) -> Depth {
-        match self.result.failures().map(|it| it.harm.verdict).min() {
-            Some(Verdict::Race | Verdict::Invariant) => Depth::Suspicious,
-            Some(verdict) if verdict < Verdict::Error => Depth::SinglePauses,
-            _ => Depth::All,
+        if self.result.failures().any(|finding| finding.harm.verdict < Verdict::Error) {
+            Depth::SinglePauses
+        } else {
+            Depth::All
         }
-    }
-
-    fn show_progress(&self, remaining: usize, each: Option<Duration>) {
-        let done = self.result.progress.coverage.run.iter().sum::<usize>();
-        let names = self
-            .result
-            .baseline
-            .cast
-            .names()
-            .map(|it| format!(" {}", it.join(" and ")))
-            .unwrap_or_default();
-        let mut text = format!("Searching{names}: {done} of {} schedules", done + remaining);
-        if let Some(each) = each {
-            let allowed = self
-                .deadline
-                .map_or(Duration::MAX, |it| it.saturating_duration_since(Instant::now()));
-            let left = (each * remaining as u32).min(allowed).as_secs() + 1;
-            let left = if left < 120 {
-                seconds(Duration::from_secs(left))
-            } else {
-                format!("{} min", left.div_ceil(60))
-            };
-            text += &format!(", about {left} left");
-        }
-        match self.result.failures().count() {
-            0 => {}
-            count => text += &format!(", {count} found"),
-        }
-        self.runners[0].testbed.context.progress(text);
     }
 
     /// Judges a run, and records what is new and can be confirmed.
     async fn examine(&mut self, run: Run, conditions: &Conditions) -> Measured<()> {
         let mut examination = Examination::new(run, self.result.schedules());
-        let PairResult { baseline, findings, .. } = &mut *self.result;
-        let known: Vec<&Harm> = findings.iter().map(|it| &it.harm).collect();
+        let PairResult { baseline, findings, progress, .. } = &mut *self.result;
+        progress.has_suspect = true;
         confirmation::investigate(
             &mut self.runners[0],
             baseline,
             &mut examination,
             conditions,
-            &known,
+            findings,
         )
         .await?;
-        for verdict in self.result.add_schedule(&examination) {
-            self.announce(verdict);
-        }
+        progress.has_suspect = false;
+        let known = self.result.findings.len();
+        self.result.add_schedule(&examination);
+        self.announce(known);
         Ok(())
     }
 
-    fn announce(&self, verdict: Verdict) {
-        let cast = &self.result.baseline.cast;
-        if cast.project.severity(verdict) == Severity::Failure && !self.result.progress.is_replay {
-            let names = cast.names().map(|names| format!(" in {}", names.join(" and ")));
-            self.runners[0].testbed.context.notify(&format!(
-                "Found `{verdict}`{}. The check goes on; Ctrl-C prints the report so far.",
-                names.unwrap_or_default()
-            ));
-        }
+    /// Announces the findings after the `known` ones.
+    fn announce(&self, known: usize) {
+        let new = self.result.findings[known..].iter().filter(|finding| {
+            finding.severity == Severity::Failure && !self.result.progress.is_replay
+        });
+        new.for_each(|finding| (self.announce)(finding, &self.result.baseline.cast));
     }
 
     async fn compare_orders(&mut self) -> Measured<()> {
@@ -313,19 +362,18 @@ impl Search<'_, '_> {
             let plan = baseline.cast.starting_with(first);
             sample(&mut self.runners[0], baseline, &plan, Pace::Usual).await?;
         }
-        if self.result.compare_orders() {
-            self.announce(Verdict::Order);
-        }
+        let known = self.result.findings.len();
+        self.result.compare_orders();
+        self.announce(known);
         Ok(())
     }
 
     /// Bisects the later pauses of the same actor for the last one that does the worst harm.
     async fn find_window_end(&mut self) -> Measured<()> {
-        let is_slow =
-            self.runners[0].calibration.restart_reason.is_some() || self.deadline.is_some();
+        let is_slow = self.runners[0].calibration.restart_reason.is_some() || self.end.is_some();
         let PairResult { baseline, findings, .. } = &mut *self.result;
         let Some(finding) =
-            findings.first_mut().filter(|it| it.severity == Severity::Failure && !is_slow)
+            findings.iter_mut().find(|finding| finding.severity == Severity::Failure && !is_slow)
         else {
             return Ok(());
         };
@@ -373,7 +421,8 @@ fn steady_labels(serial: &[Run]) -> BTreeSet<Label> {
 }
 
 /// The steps of a run. A worker's occasional Redis commands are its library's, and get no pause.
-fn pausable(run: &Run, steady: &BTreeSet<Label>) -> Vec<TracedStep> {
+fn pausable(run: &Run, serial: &[Run]) -> Vec<TracedStep> {
+    let steady = steady_labels(serial);
     let step = |(traced, step): (&TracedStep, &Step)| {
         let is_occasional = traced.id.actor == Role::Worker
             && step.statement.kind == Kind::Redis

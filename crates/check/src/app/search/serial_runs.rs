@@ -1,9 +1,12 @@
 //! Runs two operations one after the other, to learn their correct outcomes.
 
+use std::collections::BTreeSet;
+
 use crate::{
     app::{
         judge::{
             baseline::Baseline,
+            observation,
             repeatability::{self, are_alike},
         },
         run::{
@@ -13,6 +16,7 @@ use crate::{
             ids::Role,
             plan::Plan,
             runner::Runner,
+            step::Step,
         },
         testbed::exit_code_probe,
     },
@@ -22,34 +26,118 @@ use crate::{
 /// The serial runs, or the one in which an operation ended as it should not, with that operation.
 type Repeated = Result<Vec<Run>, (Box<Run>, Role)>;
 
+/// Measures operations that have not run yet, and calibrates the runner for them.
 pub(super) async fn measure<'a>(runner: &mut Runner<'_>, cast: Cast<'a>) -> Measured<Baseline<'a>> {
     let warm_up = warm_up(runner, &cast).await?;
-    let must_succeed = runner.project().operations.len() == 1;
+    let must_succeed = runner.project().operations().len() == 1;
     if must_succeed && !warm_up.outcome.succeeded.contains(&Role::A) {
         let reason = "the command failed without concurrency. It must succeed on the seed data";
         return Err(runner.explain(reason, &warm_up, Role::A).await);
     }
     let first = first_sample(runner, &cast, &warm_up).await?;
-    let mut serial = serial_runs(runner, &cast, first, must_succeed).await?;
+    let mut serial = serial_runs(runner, &cast, first, &warm_up, must_succeed).await?;
     if let Err((run, _)) = &serial
         && restart_from_now(runner, &warm_up, run)
     {
         let first = runner.run(&cast, &warm_up.plan).await?;
-        serial = serial_runs(runner, &cast, first, must_succeed).await?;
+        serial = serial_runs(runner, &cast, first, &warm_up, must_succeed).await?;
     }
     let serial = match serial {
         Ok(serial) => serial,
         Err((run, role)) => return Err(explain_unrepeatable(runner, &cast, &run, role).await),
     };
-    serial.iter().for_each(|run| learn_timing(runner, run));
-    let order_varies =
-        repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
-
     if cast.has_one_operation() && !cast.is_retry && serial[0].outcome.succeeded.len() == 2 {
         exit_code_probe::require_failure(&runner.testbed.commands, &cast.operation(Role::A).action)
             .await?;
     }
-    Ok(Baseline::new(cast, runner.ignored.clone(), serial, order_varies))
+    let order_varies =
+        repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
+    baseline(runner, cast, serial, order_varies).await
+}
+
+/// Measures operations that the runner is calibrated for. `None` unless each ends as `succeeds`
+/// says when it runs first.
+pub(super) async fn measure_known<'a>(
+    runner: &mut Runner<'_>,
+    cast: Cast<'a>,
+    succeeds: [bool; 2],
+) -> Measured<Option<Baseline<'a>>> {
+    let mut serial = Vec::new();
+    for (first, succeeds) in Role::OPERATIONS.into_iter().zip(succeeds) {
+        let run = runner.run(&cast, &cast.starting_with(first)).await?;
+        if run.outcome.succeeded.contains(&first) != succeeds {
+            return Ok(None);
+        }
+        serial.push(run);
+    }
+    let order_varies = repeatability::order_varies(&[&serial[0], &serial[1]]);
+    baseline(runner, cast, serial, order_varies).await.map(Some)
+}
+
+/// Adds the runs of one operation that every judgement of this pair needs. Any other order runs
+/// when a schedule calls for it.
+async fn baseline<'a>(
+    runner: &mut Runner<'_>,
+    cast: Cast<'a>,
+    serial: Vec<Run>,
+    order_varies: bool,
+) -> Measured<Baseline<'a>> {
+    serial.iter().for_each(|run| learn_timing(runner, run));
+    let mut baseline = Baseline::new(cast, runner.ignored.clone(), serial, order_varies);
+    // Two operations may cancel each other out.
+    let may_cancel =
+        !baseline.has_effects() && baseline.serial[0].steps.iter().any(Step::has_effect);
+    if may_cancel || baseline.cast.is_retry {
+        let plan = baseline.cast.alone(Role::A);
+        sample(runner, &mut baseline, &plan, Pace::Usual).await?;
+    }
+    Ok(baseline)
+}
+
+/// Runs the serial orders that could explain a run, until one does: first those whose generated
+/// values are unknown, and then those that have not run at all.
+pub(super) async fn complete(
+    runner: &mut Runner<'_>,
+    baseline: &mut Baseline<'_>,
+    run: &mut Run,
+) -> Measured<()> {
+    let mut tried = BTreeSet::new();
+    while !baseline.harms(run).is_empty()
+        || !baseline.judge.unusual_messages(&run.outcome).is_empty()
+    {
+        let mut unlearned = baseline.judge.unlearned(&run.outcome);
+        // The operation that was paused mostly ends last.
+        unlearned.sort_by_key(|plan| plan.order.first() == run.plan.order.first());
+        let is_unmatched =
+            baseline.judge.matching(&run.outcome).is_empty() && !run.plan.pauses.is_empty();
+        let missing = if is_unmatched { baseline.missing_orders(run) } else { Vec::new() };
+        let mut plans = unlearned
+            .into_iter()
+            .map(|plan| (plan, true))
+            .chain(missing.into_iter().map(|plan| (plan, false)));
+        let Some((plan, _)) = plans.find(|attempt| tried.insert(attempt.clone())) else { break };
+        sample(runner, baseline, &plan, Pace::Usual).await?;
+        if plan.swaps_workers {
+            observation::observe(run, &baseline.cast, &baseline.ignored);
+        }
+    }
+    Ok(())
+}
+
+/// Whether the first order still ends as it did. If not, the applications are restarted from now on.
+pub(super) async fn is_repeatable(
+    runner: &mut Runner<'_>,
+    baseline: &Baseline<'_>,
+) -> Measured<bool> {
+    let first = baseline.starting_with(Role::A);
+    let run = runner.run(&baseline.cast, &first.plan).await?;
+    if run.outcome.succeeded.contains(&Role::A) == first.outcome.succeeded.contains(&Role::A) {
+        return Ok(true);
+    }
+    match restart_from_now(runner, first, &run) {
+        true => Ok(false),
+        false => Err(explain_unrepeatable(runner, &baseline.cast, &run, Role::A).await),
+    }
 }
 
 /// Runs a serial order once more.
@@ -62,6 +150,7 @@ pub(super) async fn sample(
     let conditions = Conditions { pace, ..Conditions::default() };
     let run = runner.run_under(&baseline.cast, plan, &conditions).await?;
     if run.is_complete() {
+        learn_timing(runner, &run);
         baseline.add_reference(run);
     }
     Ok(())
@@ -71,8 +160,7 @@ pub(super) async fn sample(
 async fn warm_up(runner: &mut Runner<'_>, cast: &Cast<'_>) -> Measured<Run> {
     let plan = cast.starting_with(Role::A);
     // Only the relay passes the cookies of `prepare` on.
-    let has_prepare = cast.operations().any(|(_, it)| it.prepare.is_some());
-    runner.calibration.is_relayed = has_prepare && runner.project().serve.is_some();
+    runner.calibration.is_relayed = cast.has_prepare() && runner.project().serve.is_some();
     runner.testbed.gate().forget_idle_statements();
     let job_gap = runner.calibration.timing.job_gap;
     let conditions = Conditions { is_watched: true, is_warm_up: true, ..Conditions::default() };
@@ -144,37 +232,34 @@ fn restart_from_now(runner: &mut Runner<'_>, first: &Run, later: &Run) -> bool {
     can_help
 }
 
-/// Runs each other order, and then the first one again.
+/// Runs the other order. The first one needs a repeat too, for which the warm-up mostly serves.
 async fn serial_runs(
     runner: &mut Runner<'_>,
     cast: &Cast<'_>,
     first: Run,
+    warm_up: &Run,
     must_succeed: bool,
 ) -> Measured<Repeated> {
-    let mut plans =
-        vec![cast.starting_with(Role::B), cast.order(&[Role::A], 1), cast.order(&[Role::B], 1)];
-    if cast.has_workers {
-        plans.extend([cast.order(&[Role::A, Role::B], 2), cast.order(&[Role::B, Role::A], 2)]);
+    let is_warm = are_alike(warm_up, &first)
+        && repeatability::have_same_statements(warm_up, &first)
+        && warm_up.exchanges.len() == first.exchanges.len();
+    let mut runs = vec![first, runner.run(cast, &cast.starting_with(Role::B)).await?];
+    if is_warm {
+        runs.push(warm_up.clone());
+    } else if !cast.operation(Role::A).is_request()
+        || runs[0].outcome.succeeded != warm_up.outcome.succeeded
+    {
+        runs.push(runner.run(cast, &warm_up.plan).await?);
     }
-    if cast.operations().any(|(_, it)| it.prepare.is_some()) {
-        plans.push(Plan::serial(&[]));
-    }
-    plans.push(first.plan.clone());
-    let mut plans = plans.into_iter();
-    let mut runs: Vec<Run> = Vec::new();
-    let mut run = first;
-    loop {
-        if let Some(&role) = run.plan.order.first() {
-            let succeeds = |run: &Run| run.outcome.succeeded.contains(&role);
-            let mut earlier = runs.iter().filter(|it| it.plan.order.first() == Some(&role));
-            if must_succeed && !succeeds(&run) || earlier.any(|it| succeeds(it) != succeeds(&run)) {
-                return Ok(Err((Box::new(run), role)));
-            }
-        }
-        runs.push(run);
-        let Some(plan) = plans.next() else { return Ok(Ok(runs)) };
-        run = runner.run(cast, &plan).await?;
-    }
+    let succeeds = |run: &Run| run.outcome.succeeded.contains(&run.plan.order[0]);
+    let is_wrong = |run: &&Run| {
+        must_succeed && !succeeds(run)
+            || run.plan == runs[0].plan && succeeds(run) != succeeds(&runs[0])
+    };
+    Ok(match runs.iter().find(is_wrong) {
+        Some(run) => Err((Box::new(run.clone()), run.plan.order[0])),
+        None => Ok(runs),
+    })
 }
 
 async fn explain_unrepeatable(
@@ -184,7 +269,7 @@ async fn explain_unrepeatable(
     role: Role,
 ) -> Inconclusive {
     let buyer = cast.buyer(role);
-    let reason = match runner.project().operations.len() {
+    let reason = match runner.project().operations().len() {
         1 => format!(
             "the command failed with BUYER={buyer}, although it ran first on the restored seed data. \
              Check that the seed suits both buyers, and that the operation keeps no state in files \

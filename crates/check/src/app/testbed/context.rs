@@ -1,6 +1,8 @@
 //! What every part of one check shares.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
+
+use tokio::time::{self, Instant};
 
 use crate::{
     app::{project::settings::Project, testbed::database::external::ExternalServer},
@@ -15,6 +17,10 @@ pub(crate) struct Context<'a> {
     notice: &'a dyn Fn(&str),
     /// Why the seed is restored from a copy of the server, and not through the undo log.
     copy_reason: RefCell<Option<String>>,
+    /// When `--time` is up.
+    deadline: Cell<Option<Instant>>,
+    /// What follows each step in the progress line.
+    status: RefCell<String>,
 }
 
 impl<'a> Context<'a> {
@@ -23,7 +29,15 @@ impl<'a> Context<'a> {
         progress: &'a dyn Fn(String),
         notice: &'a dyn Fn(&str),
     ) -> Self {
-        Self { project, external: None, progress, notice, copy_reason: RefCell::default() }
+        Self {
+            project,
+            external: None,
+            progress,
+            notice,
+            copy_reason: RefCell::default(),
+            deadline: Cell::default(),
+            status: RefCell::default(),
+        }
     }
 
     /// Prints a line that stays, unlike the progress.
@@ -32,7 +46,30 @@ impl<'a> Context<'a> {
     }
 
     pub(crate) fn progress(&self, step: impl Into<String>) {
-        (self.progress)(step.into());
+        (self.progress)(step.into() + &self.status.borrow());
+    }
+
+    pub(crate) fn set_status(&self, status: String) {
+        self.status.replace(status);
+    }
+
+    /// Starts the time of `--time`, unless an earlier attempt at the check has.
+    pub(crate) fn start_clock(&self) {
+        self.deadline
+            .set(self.deadline.get().or_else(|| Some(Instant::now() + self.project.time?)));
+    }
+
+    pub(crate) fn deadline(&self) -> Option<Instant> {
+        self.deadline.get()
+    }
+
+    /// `None` if the time is up first.
+    pub(crate) async fn within_time<T>(&self, work: impl Future<Output = T>) -> Option<T> {
+        match self.deadline() {
+            Some(deadline) if deadline <= Instant::now() => None,
+            Some(deadline) => time::timeout_at(deadline, work).await.ok(),
+            None => Some(work.await),
+        }
     }
 
     pub(crate) fn copy_reason(&self) -> Option<String> {

@@ -41,7 +41,7 @@ pub(crate) fn missing(project: &Project) -> Option<String> {
         lines.push("Redis, which is needed only if your application uses it".to_owned());
         packages.push(Package::Redis);
     }
-    let programs = project.operations.iter().filter_map(|it| match &it.action {
+    let programs = project.operations().iter().filter_map(|it| match &it.action {
         Action::Program(words) => words.first(),
         Action::Script(_) | Action::Request(_) => None,
     });

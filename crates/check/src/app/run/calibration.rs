@@ -1,0 +1,46 @@
+//! What the first runs of a pair teach about its operations. One slow operation does not slow the
+//! pairs that it has no part in.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    app::{run::work_after_response::Background, waits::Timing},
+    engine::redis_command::KeyId,
+};
+
+#[derive(Clone, Default)]
+pub(crate) struct Calibration {
+    pub timing: Timing,
+    pub background: Background,
+    /// Why the applications are restarted for each run.
+    pub restart_reason: Option<String>,
+    /// Whether commands send their requests through Locklab, which then sees the responses.
+    pub is_relayed: bool,
+    /// The Redis keys that earlier runs have set. They are compared also if a run leaves them alone.
+    pub keys: BTreeSet<KeyId>,
+}
+
+impl Calibration {
+    /// What also holds for another operation of the same application.
+    pub(crate) fn general(&self) -> Self {
+        let Timing { occurrences, job_gap, .. } = self.timing.clone();
+        Self { timing: Timing { occurrences, job_gap, ..Timing::default() }, ..Self::default() }
+    }
+
+    /// The calibration for a pair of two operations, from the one of each against itself.
+    pub(crate) fn with(mut self, other: &Self) -> Self {
+        let Timing { occurrences, longest_sleep, linger, job_gap } = &mut self.timing;
+        for (label, count) in &other.timing.occurrences {
+            let known = occurrences.entry(*label).or_default();
+            *known = (*known).max(*count);
+        }
+        *longest_sleep = other.timing.longest_sleep.max(*longest_sleep);
+        *linger = other.timing.linger.max(*linger);
+        *job_gap = other.timing.job_gap.max(*job_gap);
+        self.background.extend(&other.background);
+        self.restart_reason = self.restart_reason.or_else(|| other.restart_reason.clone());
+        self.is_relayed &= other.is_relayed;
+        self.keys.extend(other.keys.iter().cloned());
+        self
+    }
+}

@@ -1,0 +1,96 @@
+//! Finds the source lines of the findings, and then tries their fixes.
+
+use crate::{
+    app::{
+        diagnosis::{explanation::FixResult, source_lines::SourceLines},
+        judge::verdict::Severity,
+        search::{
+            findings::{CheckResult, Finding, PairResult, Place},
+            fix_trial::FixTrial,
+            pairs::Check,
+        },
+    },
+    engine::inconclusive::Measured,
+};
+
+/// The most findings that get source lines, and a trial of their fix.
+const LOCATED_MAX: usize = 30;
+const TRIED_MAX: usize = 5;
+
+impl Check<'_> {
+    /// `preview` is called before each trial. What the time does not allow stays undone.
+    pub(crate) async fn follow_up(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Measured<()> {
+        let context = self.context;
+        context.set_status(String::new());
+        let work = async {
+            self.find_source_lines().await?;
+            self.try_fixes(preview).await
+        };
+        context.within_time(Box::pin(work)).await.unwrap_or(Ok(()))
+    }
+
+    async fn find_source_lines(&mut self) -> Measured<()> {
+        let causes = self.result.causes();
+        // One finding of each cause comes first.
+        let members = causes
+            .iter()
+            .flat_map(|cause| cause.iter().enumerate())
+            .filter(|(_, (_, finding))| finding.severity != Severity::Note);
+        let mut places: Vec<(usize, Place)> =
+            members.map(|(rank, (place, _))| (rank, *place)).collect();
+        places.sort_by_key(|(rank, _)| *rank);
+        for (_, Place { pair, index }) in places.into_iter().take(LOCATED_MAX) {
+            self.context.progress("Finding the source lines");
+            let PairResult { baseline, findings, calibration, .. } = &mut self.result.pairs[pair];
+            let Finding { run, diagnosis, follow_up, .. } = &mut findings[index];
+            self.runners[0].calibration = calibration.clone();
+            follow_up.sources =
+                SourceLines::find(&mut self.runners[0], &baseline.cast, run, &diagnosis.culprits)
+                    .await?;
+        }
+        Ok(())
+    }
+
+    async fn try_fixes(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Measured<()> {
+        let has_candidate = |finding: &Finding| {
+            finding
+                .diagnosis
+                .explanation
+                .as_ref()
+                .is_some_and(|explanation| !explanation.candidates.is_empty())
+        };
+        let causes = self
+            .result
+            .causes()
+            .into_iter()
+            .map(|cause| cause[0])
+            .filter(|_| self.context.project.replay.is_none());
+        let places: Vec<Place> = causes
+            .take(TRIED_MAX)
+            .filter(|(_, finding)| has_candidate(finding))
+            .map(|(place, _)| place)
+            .collect();
+        for &Place { pair, index } in &places {
+            self.result.pairs[pair].findings[index].follow_up.fix = FixResult::Pending;
+        }
+        for Place { pair, index } in places {
+            preview(self.result());
+            self.context.progress("Trying a fix");
+            let PairResult { baseline, findings, calibration, .. } = &mut self.result.pairs[pair];
+            self.runners[0].calibration = calibration.clone();
+            let fix =
+                FixTrial { runner: &mut self.runners[0], baseline, finding: &findings[index] }
+                    .run()
+                    .await?;
+            findings[index].follow_up.fix = fix;
+        }
+        Ok(())
+    }
+
+    pub(crate) fn abandon_fixes(&mut self) {
+        let findings = self.result.pairs.iter_mut().flat_map(|pair| &mut pair.findings);
+        findings
+            .filter(|finding| finding.follow_up.fix == FixResult::Pending)
+            .for_each(|finding| finding.follow_up.fix = FixResult::Untried);
+    }
+}

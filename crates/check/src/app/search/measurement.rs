@@ -1,0 +1,132 @@
+//! Begins the search of a pair, with as few serial runs as the pairs before it allow.
+
+use std::{collections::BTreeSet, ptr};
+
+use futures_util::future::try_join_all;
+
+use crate::{
+    app::{
+        judge::baseline::Baseline,
+        run::{
+            actors::Conditions, calibration::Calibration, cast::Cast, history::Run, ids::Role,
+            runner::Runner,
+        },
+        search::{
+            findings::{CheckResult, PairResult, Skip},
+            serial_runs,
+        },
+        statement::{footprint::Footprint, parsed::Label},
+    },
+    engine::inconclusive::{Measured, inconclusive},
+};
+
+/// `learned` is the calibration of a pair that starts over. `None` if the pair needs no run.
+pub(super) async fn measure<'a>(
+    runners: &mut [Runner<'a>],
+    result: &mut CheckResult<'a>,
+    cast: &Cast<'a>,
+    learned: Option<Calibration>,
+) -> Measured<Option<PairResult<'a>>> {
+    let runner = &mut runners[0];
+    let context = runner.testbed.context;
+    context.progress(format!("Running {} without concurrency", cast.name()));
+    let own = Role::OPERATIONS.map(|role| {
+        let is_own = |pair: &&PairResult<'_>| {
+            pair.baseline
+                .cast
+                .operations()
+                .all(|(_, operation)| ptr::eq(operation, cast.operation(role)))
+        };
+        result.pairs.iter().find(is_own).filter(|_| !cast.has_one_operation())
+    });
+    let mut known = None;
+    if let [Some(first), Some(second)] = own {
+        if context.project.invariants.is_empty()
+            && !footprint(first).conflicts_with(&footprint(second))
+        {
+            result.independent.push(cast.clone());
+            return Ok(None);
+        }
+        let calibration = first.calibration.clone().with(&second.calibration);
+        runner.calibration = learned.clone().unwrap_or(calibration);
+        runner.calibration.is_relayed |= cast.has_prepare() && context.project.serve.is_some();
+        let succeeds = |pair: &PairResult<'_>, role| {
+            pair.baseline.starting_with(role).outcome.succeeded.contains(&role)
+        };
+        known = serial_runs::measure_known(
+            runner,
+            cast.clone(),
+            [succeeds(first, Role::A), succeeds(second, Role::B)],
+        )
+        .await?;
+        if let Some(baseline) = &mut known {
+            baseline.order_varies |= first.baseline.order_varies || second.baseline.order_varies;
+            baseline.sends_no_time =
+                first.baseline.is_clock_free() && second.baseline.is_clock_free();
+        }
+    } else {
+        runner.calibration = learned.unwrap_or_else(|| runner.calibration.general());
+    }
+    let baseline = match known {
+        Some(baseline) => baseline,
+        None => {
+            let tables: Vec<_> =
+                runner.testbed.stores.iter().flat_map(|store| store.tables.clone()).collect();
+            let baseline = serial_runs::measure(runner, cast.clone()).await;
+            // With a copy, the operation may create the table that is to be ignored.
+            if context.copy_reason().is_none() {
+                runner.ignored.check(&tables)?;
+            }
+            baseline?
+        }
+    };
+    let mut pair = PairResult::new(baseline);
+    pair.calibration = runner.calibration.clone();
+    Ok(Some(pair))
+}
+
+/// What an operation and its jobs read and write when it runs against itself.
+fn footprint(pair: &PairResult<'_>) -> Footprint {
+    let mut footprint = Footprint::default();
+    let steps = pair.baseline.serial.iter().flat_map(Run::performed);
+    steps.for_each(|(traced, _)| footprint.extend(&traced.footprint));
+    // An operation that was refused has not shown what it does.
+    footprint.is_unknown |= pair.skip == Some(Skip::Refused);
+    footprint
+}
+
+/// Gives each further testbed its first runs. Values that differ between testbeds, such as ports,
+/// thereby count as generated.
+pub(super) async fn warm_up_others(
+    runners: &mut [Runner<'_>],
+    baseline: &mut Baseline<'_>,
+) -> Measured<()> {
+    let [first, others @ ..] = runners else { return Ok(()) };
+    let background: BTreeSet<Label> = first.testbed.gate().borrow().background.clone();
+    let cast = &baseline.cast;
+    let runs = others.iter_mut().map(async |runner| {
+        runner.calibration = first.calibration.clone();
+        runner.testbed.gate().add_background(&background);
+        let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
+        runner.run_under(cast, &cast.starting_with(Role::A), &warm_up).await?;
+        runner.testbed.gate().forget_idle_statements();
+        Measured::Ok([
+            runner.run(cast, &cast.starting_with(Role::A)).await?,
+            runner.run(cast, &cast.starting_with(Role::B)).await?,
+        ])
+    });
+    for (role, run) in try_join_all(runs)
+        .await?
+        .into_iter()
+        .flat_map(|runs| Role::OPERATIONS.into_iter().zip(runs))
+    {
+        if run.outcome.succeeded != baseline.starting_with(role).outcome.succeeded {
+            return inconclusive(
+                "an operation ends differently on a second testbed, probably because the two share files or \
+                 another server. Omit --jobs",
+            );
+        }
+        baseline.add_reference(run);
+    }
+    Ok(())
+}
