@@ -26,6 +26,8 @@ mod statement;
 mod testbed;
 mod waits;
 
+use std::cell::Cell;
+
 use clap::ValueEnum;
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 use strum::VariantArray;
@@ -52,9 +54,18 @@ pub use self::{
     report::document::AppReport,
     testbed::environment::dotenv_warning,
 };
-use crate::engine::{
-    inconclusive::{Inconclusive, Measured, unless_stopped},
-    process_group::reap_after,
+use crate::{
+    app::{
+        judge::verdict::Severity,
+        project::accepted::{self, Fingerprint},
+        report::finding_title,
+        run::cast::Cast,
+        search::findings::Finding,
+    },
+    engine::{
+        inconclusive::{Inconclusive, Measured, unless_stopped},
+        process_group::reap_after,
+    },
 };
 use locklab_report::Report;
 
@@ -197,8 +208,23 @@ async fn attempt(
 ) -> Measured<AppReport> {
     let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
     let had_undo_log = context.copy_reason().is_none();
-    let searched = unless_stopped(stop, Box::pin(check.search())).await;
-    if had_undo_log && context.copy_reason().is_some() || check.result.pairs.is_empty() {
+    let is_first = Cell::new(true);
+    let announce = |finding: &Finding, cast: &Cast<'_>| {
+        let hint = if is_first.replace(false) {
+            " The check goes on; Ctrl-C prints the report so far."
+        } else {
+            ""
+        };
+        context.notify(&format!(
+            "Found `{}`. {}{hint}",
+            finding.harm.verdict,
+            finding_title::headline(finding, cast)
+        ));
+    };
+    let searched = unless_stopped(stop, Box::pin(check.search(&announce))).await;
+    if had_undo_log && context.copy_reason().is_some()
+        || check.result.pairs.is_empty() && searched.is_err()
+    {
         return Err(searched
             .err()
             .unwrap_or_else(|| Inconclusive("no pair was checked".to_owned())));
@@ -209,15 +235,32 @@ async fn attempt(
         let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
         // The verdict stands, even if the user does not wait for its diagnosis.
         if let Err(Inconclusive(reason)) =
-            unless_stopped(stop, Box::pin(check.diagnose(&preview))).await
+            unless_stopped(stop, Box::pin(check.follow_up(&preview))).await
         {
             context.notify(&format!("The search for source lines and fixes ended early: {reason}"));
         }
         check.abandon_fixes();
     }
+    accept(&check.result).map_err(Inconclusive)?;
     if let Some(path) = &context.project.runs_file {
         let catalog = check.runners[0].testbed.gate().borrow().catalog.as_deref().cloned();
         SavedCheck::of(check.result(), catalog.unwrap_or_default()).write(path)?;
     }
     Ok(AppReport::of(check.result()))
+}
+
+/// Adds the findings that `--accept` has accepted to their file.
+fn accept(result: &CheckResult<'_>) -> Result<(), String> {
+    let mut new: Vec<(Fingerprint, String)> = Vec::new();
+    for (place, finding) in
+        result.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted)
+    {
+        let is_known = result.project.accepted_entry(&finding.fingerprint).is_some()
+            || new.iter().any(|(other, _)| other.covers(&finding.fingerprint));
+        if !is_known {
+            let title = finding_title::headline(finding, &result.pairs[place.pair].baseline.cast);
+            new.push((finding.fingerprint.clone(), title));
+        }
+    }
+    if new.is_empty() { Ok(()) } else { accepted::add(&new) }
 }

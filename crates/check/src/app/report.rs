@@ -3,7 +3,7 @@
 mod advice;
 mod content;
 pub(crate) mod document;
-mod finding_title;
+pub(crate) mod finding_title;
 mod gaps_and_excuses;
 mod headline;
 mod html;

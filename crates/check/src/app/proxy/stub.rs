@@ -131,7 +131,9 @@ async fn answer(
     let id = known.filter(|_| is_lookup).map_or_else(new_id, str::to_owned);
     let (status, mut reply) = configured
         .map_or((200, json!({ "status": "succeeded" })), |it| (it.status, it.body.clone()));
-    if let Some(members) = reply.as_object_mut().filter(|_| !is_lookup || known.is_some() || configured.is_none()) {
+    if let Some(members) =
+        reply.as_object_mut().filter(|_| !is_lookup || known.is_some() || configured.is_none())
+    {
         members.entry("id").or_insert(json!(id));
     }
     let call = Call {

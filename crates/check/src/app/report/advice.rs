@@ -1,14 +1,24 @@
 //! Puts a finding together: its harm, its steps, and what to do about it.
 
 use crate::app::{
-    diagnosis::explanation::{Anomaly, Candidate, Explanation, FixResult, Trial},
-    judge::{comparison::record::Source, verdict::Verdict},
+    diagnosis::{
+        explanation::{Anomaly, Candidate, Explanation, FixResult, Trial},
+        graph::Dependency,
+    },
+    judge::{
+        comparison::{
+            difference::{Cell, Difference, DifferenceKind},
+            record::Source,
+        },
+        gravity::{Gravity, Tier},
+        verdict::{Severity, Verdict},
+    },
     report::{
-        content::{FindingContent, Fix, FixStatus},
+        content::{DependencyContent, FindingContent, Fix, FixStatus},
         finding_title,
         transcript::Transcript,
     },
-    run::cast::Cast,
+    run::{cast::Cast, step::StepIndex},
     search::findings::{Finding, FollowUp},
     testbed::database::login::Login,
 };
@@ -17,6 +27,15 @@ use locklab_report::counted;
 const SOURCE_HINT: &str =
     "For source lines, make the application print the stack trace of an unexpected database error.";
 
+/// The statuses of an order, a payment or a job, in the order in which it passes through them.
+const STAGES: [&str; 5] = [
+    "created draft initiated new",
+    "open pending placed queued requested submitted unpaid waiting",
+    "authorized in_progress processing running started",
+    "approved captured confirmed paid succeeded",
+    "canceled cancelled closed complete completed delivered done finished fulfilled refunded shipped",
+];
+
 pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> FindingContent {
     let Finding { harm, run, diagnosis, follow_up: FollowUp { sources, .. }, .. } = finding;
     let differences = finding_title::differences(finding);
@@ -24,6 +43,10 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
     let explanation = diagnosis.explanation.as_ref();
     // No --ignore hides that other operations succeed than in any serial run.
     let can_ignore = harm.verdict != Verdict::LostEvent
+        && harm
+            .differences
+            .iter()
+            .all(|difference| Gravity::of(difference) == Gravity::Bookkeeping)
         && harm.serial_successes == run.outcome.succeeded
         && harm.differences.iter().all(|it| !matches!(it.source, Source::Reply | Source::Redis));
     let subjects = harm.subjects();
@@ -32,10 +55,20 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
         |it: &&String| it.rsplit_once('.').is_none_or(|(table, _)| !subjects.contains(table));
     let ignore = subjects.iter().filter(is_needed).cloned().collect::<Vec<_>>().join(",");
     let is_exclusive = !cast.has_one_operation() && harm.serial_successes.len() < 2;
+    let conflict = if harm.verdict == Verdict::Order { Vec::new() } else { transcript.conflict() };
+    let line = |step: StepIndex| conflict.iter().rposition(|line| line.step == Some(step));
+    let dependency = |edge: &Dependency| {
+        Some(DependencyContent { kind: edge.kind, from: line(edge.from)?, to: line(edge.to)? })
+    };
     FindingContent {
         id: harm.verdict,
         severity: finding.severity,
+        tier: Tier::of(harm),
         operations: cast.names(),
+        pairs: Vec::from_iter(cast.names()),
+        other_harms: Vec::new(),
+        dependencies: diagnosis.cycle.iter().filter_map(dependency).collect(),
+        is_notable: is_notable(finding),
         title: finding_title::title(finding, cast, &differences),
         differences,
         excerpts: if harm.verdict == Verdict::Order {
@@ -44,7 +77,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
             finding_title::evidence(run, cast, login)
         },
         actors: transcript.actors(cast),
-        conflict: if harm.verdict == Verdict::Order { Vec::new() } else { transcript.conflict() },
+        conflict,
         schedule: transcript.schedule(),
         anomaly: explanation.map(|it| it.anomaly),
         cause: explanation.map(|it| it.cause.clone()),
@@ -58,6 +91,20 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
     }
 }
 
+/// Two orders mostly leave different values for good reason, unless a status goes backwards.
+pub(super) fn is_notable(finding: &Finding) -> bool {
+    let stage = |status: &str| {
+        STAGES
+            .iter()
+            .position(|words| words.split(' ').any(|word| status.eq_ignore_ascii_case(word)))
+    };
+    let goes_backwards = |cell: &Cell| {
+        stage(&cell.value).zip(stage(&cell.serial_value)).is_some_and(|(one, other)| one != other)
+    };
+    let has_status = |difference: &Difference| matches!(&difference.kind, DifferenceKind::Changed { cells } if cells.iter().any(goes_backwards));
+    finding.severity != Severity::Note || finding.harm.differences.iter().any(has_status)
+}
+
 fn fix(finding: &Finding, explanation: &Explanation) -> Fix {
     let advice = &explanation.advice;
     let FixResult::Tried(candidate, trial) = &finding.follow_up.fix else {
@@ -65,7 +112,13 @@ fn fix(finding: &Finding, explanation: &Explanation) -> Fix {
     };
     let (tried, change) = match candidate {
         Candidate::ForUpdate(label) => {
-            let line = finding.follow_up.sources.of(*label).into_iter().next();
+            let steps = finding
+                .diagnosis
+                .culprits
+                .iter()
+                .filter(|step| finding.run.steps[**step].statement.label() == *label);
+            let line =
+                steps.flat_map(|step| finding.follow_up.sources.of(&finding.run, *step)).next();
             let read = finding.run.steps.iter().find(|it| it.statement.label() == *label);
             let table = read
                 .and_then(|it| it.statement.tables.first())

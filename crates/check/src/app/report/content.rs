@@ -2,14 +2,19 @@
 
 use serde::Serialize;
 
-use crate::app::{
-    diagnosis::{explanation::Anomaly, source_lines::SourceLine},
-    judge::{
-        comparison::difference::Difference,
-        excuse::Excuse,
-        gap::Gap,
-        verdict::{Severity, Verdict},
+use crate::{
+    app::{
+        diagnosis::{explanation::Anomaly, graph::DependencyKind, source_files::SourceLine},
+        judge::{
+            comparison::difference::Difference,
+            excuse::Excuse,
+            gap::Gap,
+            gravity::Tier,
+            verdict::{Severity, Verdict},
+        },
+        run::step::StepIndex,
     },
+    engine::text::list,
 };
 
 use locklab_report::counted;
@@ -32,14 +37,45 @@ pub(super) struct Content {
     pub headline: String,
     /// Why there is no verdict, or none on some pairs.
     pub reason: Option<String>,
-    /// Failures, then warnings, then notes.
+    /// Failures, then warnings, then notes, each by tier. One for each cause.
     pub findings: Vec<FindingContent>,
+    /// The findings that the user knows of.
+    pub accepted: Vec<AcceptedContent>,
+    /// The entries of the accepted file that a complete search has not found.
+    pub outdated: Vec<OutdatedContent>,
     pub pairs: Vec<PairContent>,
     /// Of the pairs that have not failed.
     #[serde(flatten)]
     pub caveats: Caveats,
     #[serde(skip)]
     pub facts: Vec<Fact>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct AcceptedContent {
+    pub id: Verdict,
+    pub operations: Option<[String; 2]>,
+    pub title: String,
+    /// The user's. `None` if this check has just accepted it.
+    pub reason: Option<String>,
+}
+
+#[derive(Debug, Serialize)]
+pub(super) struct OutdatedContent {
+    pub line: usize,
+    pub text: String,
+}
+
+impl Content {
+    /// What there is to say about accepted findings, each with its heading.
+    pub(super) fn accepted_lines(&self) -> impl Iterator<Item = (&'static str, String)> {
+        let accepted = self.accepted.iter().map(|finding| match finding.reason.as_deref() {
+            None => ("Now accepted", finding.title.clone()),
+            Some("") => ("Accepted", finding.title.clone()),
+            Some(reason) => ("Accepted", format!("{} Reason: {reason}", finding.title)),
+        });
+        accepted.chain(self.outdated.iter().map(|entry| ("No longer found", entry.text.clone())))
+    }
 }
 
 /// What was not seen, and what was forgiven.
@@ -73,8 +109,13 @@ pub(super) struct Tally<Id> {
 pub(super) struct FindingContent {
     pub id: Verdict,
     pub severity: Severity,
+    pub tier: Tier,
     /// The names of the operations, if they come from a file.
     pub operations: Option<[String; 2]>,
+    /// Every pair in which this cause has done harm, that of `operations` first.
+    pub pairs: Vec<[String; 2]>,
+    /// The titles of the other findings with this cause, unless they say the same.
+    pub other_harms: Vec<String>,
     /// The harm, in a sentence or two.
     pub title: String,
     pub differences: Vec<DifferenceContent>,
@@ -85,6 +126,8 @@ pub(super) struct FindingContent {
     /// The steps of the conflict.
     pub conflict: Vec<Line>,
     pub schedule: Vec<Line>,
+    /// The cycle among the steps of `conflict`.
+    pub dependencies: Vec<DependencyContent>,
     pub anomaly: Option<Anomaly>,
     pub cause: Option<String>,
     pub fix: Option<Fix>,
@@ -100,9 +143,32 @@ pub(super) struct FindingContent {
     pub guide: Option<&'static str>,
     #[serde(skip)]
     pub is_fix_pending: bool,
+    /// Whether the text shows it without `--details`.
+    #[serde(skip)]
+    pub is_notable: bool,
+}
+
+/// Its ends are indexes into [`FindingContent::conflict`].
+#[derive(Debug, Serialize)]
+pub(super) struct DependencyContent {
+    pub kind: DependencyKind,
+    pub from: usize,
+    pub to: usize,
 }
 
 impl FindingContent {
+    /// The other pairs with this cause, as a sentence.
+    pub(super) fn other_pairs(&self) -> Option<String> {
+        let others: Vec<String> =
+            self.pairs.iter().skip(1).map(|names| names.join(" + ")).collect();
+        (!others.is_empty()).then(|| format!("The same statements conflict in {}.", list(others)))
+    }
+
+    /// When it matters that both succeeded, although the data is right.
+    pub(super) fn relevance(&self) -> Option<&'static str> {
+        (self.tier == Tier::Answer && self.id == Verdict::Race).then_some("That is harmless for a double delete, but harmful if the success itself grants something, as with a one-time code.")
+    }
+
     /// The first line in the user's own files.
     pub(super) fn location(&self) -> Option<&SourceLine> {
         self.conflict.iter().filter_map(|it| it.source.last()).find(|it| !it.is_package)
@@ -138,6 +204,8 @@ pub(super) struct Line {
     pub source: Vec<SourceLine>,
     /// An SQL comment, in which sqlcommenter and Rails name the caller.
     pub comment: Option<String>,
+    #[serde(skip)]
+    pub step: Option<StepIndex>,
 }
 
 impl Line {
@@ -181,6 +249,9 @@ pub(super) struct PairContent {
     pub is_retry: bool,
     pub result: Conclusion,
     pub verdicts: Vec<Verdict>,
+    /// Those that the text names.
+    #[serde(skip)]
+    pub notable: Vec<String>,
     /// Why it was skipped or has no verdict.
     pub reason: Option<String>,
     pub single_pauses: Counts,
@@ -211,7 +282,7 @@ impl PairContent {
         let known: usize =
             counts.iter().map(|counts| counts.run + counts.missed + counts.left_out).sum();
         let coverage = if known == 0 { String::new() } else { format!(" ({run} of {known})") };
-        let mut details: Vec<String> = self.verdicts.iter().map(Verdict::to_string).collect();
+        let mut details = self.notable.clone();
         if self.result == Conclusion::Fail {
             return details.join(", ") + &coverage;
         }

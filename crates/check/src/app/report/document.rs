@@ -80,6 +80,8 @@ pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
         headline: "Inconclusive. The application cannot be checked.".to_owned(),
         reason: Some(reason.to_owned()),
         findings: Vec::new(),
+        accepted: Vec::new(),
+        outdated: Vec::new(),
         pairs: Vec::new(),
         caveats: Caveats::default(),
         facts: project.map(scope::commands).unwrap_or_default(),

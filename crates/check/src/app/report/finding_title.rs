@@ -1,7 +1,5 @@
 //! Puts the harm of a finding into words.
 
-use std::collections::BTreeSet;
-
 use crate::{
     app::{
         judge::{
@@ -15,7 +13,7 @@ use crate::{
         report::content::{DifferenceContent, Excerpt},
         run::{cast::Cast, history::Run, ids::Role, plan::FaultKind},
         search::findings::Finding,
-        testbed::database::{login::Login, table},
+        testbed::database::login::Login,
     },
     engine::text::{list, shorten},
 };
@@ -27,21 +25,15 @@ const LEAD: usize = 10;
 const COLUMNS_MAX: usize = 3;
 const OUTPUT_LINES_MAX: usize = 40;
 
-/// Outside calls come first, and then the tables of the conflict.
 pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
-    let steps = finding.diagnosis.culprits.iter().map(|it| &finding.run.steps[*it].statement);
-    let tables: BTreeSet<&String> = steps.flat_map(|it| &it.tables).collect();
     let contrast = match finding.harm.verdict {
         Verdict::Retry | Verdict::Repeat => "after one run",
         Verdict::LostEvent | Verdict::PartialLoss => "without the error",
         Verdict::Order => "with A first",
         _ => "one after the other",
     };
-    let mut differences = finding.harm.differences.clone();
-    differences
-        .sort_by_key(|it| (it.source == Source::Table, !tables.contains(&table::word(&it.name))));
     let mut contents: Vec<DifferenceContent> = Vec::new();
-    for difference in differences {
+    for difference in finding.diagnosis.differences.clone() {
         let text = describe(&difference, contrast);
         if !contents.iter().any(|it| it.text == text) {
             contents.push(DifferenceContent { text, difference });
@@ -142,7 +134,16 @@ pub(super) fn title(
     let failed = Role::OPERATIONS.into_iter().find(|it| !run.outcome.succeeded.contains(it));
     let name = |role: Option<Role>| role.map(|it| cast.title(it.slot())).unwrap_or_default();
     let refused = Role::OPERATIONS.into_iter().find(|it| !harm.serial_successes.contains(it));
-    let both = format!("both succeeded, but one after the other, {} is refused", name(refused));
+    let both = match cast.has_one_operation() {
+        true => "both succeeded. Run one at a time, the second is refused".to_owned(),
+        false => format!("both succeeded. Run one at a time, {} is refused", name(refused)),
+    };
+    let error = run
+        .outcome
+        .errors
+        .get(&failed.unwrap_or(Role::A))
+        .map(|error| format!(" with {error}"))
+        .unwrap_or_default();
     let (label, text) = match harm.verdict {
         Verdict::Race | Verdict::LeaseExpired => {
             let label =
@@ -150,7 +151,8 @@ pub(super) fn title(
             let text = match (first, refused) {
                 (Some(first), Some(_)) if failed.is_none() => format!("{both}. {first}"),
                 (Some(first), _) => first,
-                (None, _) => both,
+                (None, Some(_)) if failed.is_none() => format!("{both}. The data is right"),
+                (None, _) => "no serial order ends as this schedule does".to_owned(),
             };
             (label, text)
         }
@@ -163,7 +165,7 @@ pub(super) fn title(
         Verdict::Leftover => (
             "Leftover",
             format!(
-                "{} failed, and {}",
+                "{} failed{error}, and {}",
                 name(failed),
                 first.unwrap_or_else(|| "no serial order ends so".to_owned())
             ),
@@ -205,16 +207,24 @@ pub(super) fn title(
         Verdict::Reply => ("Reply", first.unwrap_or_default()),
         Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),
     };
-    let pair =
-        cast.names().filter(|_| cast.is_retry || !text.contains(" (A)") && !text.contains(" (B)"));
+    let pair = cast.names().filter(|_| {
+        cast.is_retry
+            || !cast.has_one_operation()
+            || !text.contains(" (A)") && !text.contains(" (B)")
+    });
     let pair = pair
         .map(|[a, b]| if a == b { format!(" in {a}") } else { format!(" between {a} and {b}") })
         .unwrap_or_default();
     match severity {
-        Severity::Failure => format!("{label}{pair}: {text}."),
+        Severity::Failure | Severity::Accepted => format!("{label}{pair}: {text}."),
         Severity::Warning => format!("Warning ({}){pair}: {text}.", harm.verdict),
         Severity::Note => format!("Note ({}){pair}: {text}.", harm.verdict),
     }
+}
+
+/// The title of a finding on its own.
+pub(crate) fn headline(finding: &Finding, cast: &Cast<'_>) -> String {
+    title(finding, cast, &differences(finding))
 }
 
 /// The rows that violate an invariant, and the output of each operation that failed.

@@ -11,7 +11,7 @@ use crate::{
             gap::{Gap, Gaps},
         },
         report::content::Tally,
-        search::findings::{CheckResult, FINDINGS_MAX, PairResult},
+        search::findings::{CheckResult, PairResult},
     },
     engine::text::list,
 };
@@ -34,13 +34,13 @@ pub(super) fn gaps(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Vec<Ta
 
 /// A clause that can follow "but".
 fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<'_>]) -> String {
-    let pauses = counted(count as u64, "single pause", "single pauses");
+    let pauses = counted(count as u64, "schedule with one pause", "schedules with one pause");
     let faults = counted(count as u64, "fault", "faults");
     let first = subjects.first().cloned().unwrap_or_default();
     let subjects = list(subjects);
     match gap {
         Gap::PauseLeftOut => format!("{} left out {pauses}", limit(pairs)),
-        Gap::PauseMissed => format!("{pauses} could not be reached"),
+        Gap::PauseMissed => format!("in {pauses}, the pause was never reached"),
         Gap::FaultLeftOut => format!("{} left out {faults}", limit(pairs)),
         Gap::FaultMissed => format!("{faults} could not be injected, or got no response"),
         Gap::Procedure => format!("no pause is possible inside `{first}`"),
@@ -87,7 +87,9 @@ fn limit(pairs: &[&PairResult<'_>]) -> &'static str {
         "an interruption"
     } else if any(|pair| pair.progress.is_out_of_time) {
         "--time"
-    } else if any(|pair| pair.failures().next().is_some() || pair.findings.len() >= FINDINGS_MAX) {
+    } else if any(|pair| {
+        pair.is_saturated() || pair.baseline.cast.is_retry && pair.failures().next().is_some()
+    }) {
         "stopping after the findings"
     } else {
         "--budget"

@@ -1,27 +1,33 @@
 //! The result of the whole check and of each pair, and the first line that states it.
 
+use std::collections::BTreeSet;
+
 use crate::app::{
     judge::{
         gap::Gap,
         verdict::{Severity, Verdict},
     },
-    project::settings::Project,
+    project::{
+        accepted::{self, AcceptedEntry},
+        settings::Project,
+    },
     report::{
         advice,
-        content::{Caveats, Conclusion, Content, Counts, FindingContent, PairContent, Tally},
+        content::{
+            AcceptedContent, Caveats, Conclusion, Content, Counts, FindingContent, OutdatedContent,
+            PairContent, Tally,
+        },
         finding_title, gaps_and_excuses, scope,
     },
-    run::ids::Role,
-    search::findings::{CheckResult, PairResult},
+    run::{cast::Cast, ids::Role},
+    search::findings::{CheckResult, Finding, PairResult, Place},
 };
 use locklab_report::counted;
 
 pub(super) fn content(check: &CheckResult<'_>) -> Content {
-    let login = &check.testbed.login;
-    let findings = check.findings().into_iter();
-    let findings: Vec<FindingContent> = findings
-        .map(|((pair, _), it)| advice::finding(it, &check.pairs[pair].baseline.cast, login))
-        .collect();
+    let findings: Vec<FindingContent> =
+        check.causes().iter().map(|cause| merged(check, cause)).collect();
+    let accepted = accepted(check);
     let mut pairs: Vec<PairContent> = check.pairs.iter().map(|it| pair(it, check)).collect();
     for (cast, reason) in &check.unchecked {
         // A pair whose search had begun already has a row.
@@ -35,18 +41,12 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
             begun.reason = Some(reason.clone());
             continue;
         }
-        pairs.push(PairContent {
-            operations: cast.names(),
-            is_retry: cast.is_retry,
-            result: Conclusion::Inconclusive,
-            verdicts: Vec::new(),
-            reason: Some(reason.clone()),
-            single_pauses: Counts::default(),
-            two_pauses: Counts::default(),
-            faults: Counts::default(),
-            caveats: Caveats::default(),
-        });
+        pairs.push(without_runs(cast, Conclusion::Inconclusive, reason));
     }
+    let independent = check.independent.iter();
+    pairs.extend(independent.map(|cast| {
+        without_runs(cast, Conclusion::Skipped, "neither writes what the other one uses")
+    }));
     let doubtful = pairs.iter().find(|it| it.result == Conclusion::Inconclusive);
     let doubt = doubtful.and_then(|it| {
         Some(if pairs.len() > 1 {
@@ -65,7 +65,79 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         (None, Some(_)) => (Conclusion::Inconclusive, inconclusive_line(check, &caveats)),
         (None, None) => (Conclusion::Pass, pass_line(check, &findings, &caveats)),
     };
-    Content { result, headline, reason, findings, pairs, caveats, facts: scope::facts(check) }
+    let outdated = check.outdated_entries().into_iter().map(outdated).collect();
+    Content {
+        result,
+        headline,
+        reason,
+        findings,
+        accepted,
+        outdated,
+        pairs,
+        caveats,
+        facts: scope::facts(check),
+    }
+}
+
+/// The first finding of a cause, with what the others add.
+fn merged(check: &CheckResult<'_>, cause: &[(Place, &Finding)]) -> FindingContent {
+    let cast = |place: &Place| &check.pairs[place.pair].baseline.cast;
+    let (place, first) = &cause[0];
+    let mut content = advice::finding(first, cast(place), &check.testbed.login);
+    let mut subjects = first.harm.subjects();
+    for (place, finding) in &cause[1..] {
+        let names = cast(place).names().filter(|names| !content.pairs.contains(names));
+        content.pairs.extend(names);
+        if !finding.harm.subjects().is_subset(&subjects) {
+            subjects.extend(finding.harm.subjects());
+            content.other_harms.push(finding_title::headline(finding, cast(place)));
+        }
+    }
+    content
+}
+
+/// One for each entry of the file, and for each finding that is to be added.
+fn accepted(check: &CheckResult<'_>) -> Vec<AcceptedContent> {
+    let mut lines = BTreeSet::new();
+    let findings =
+        check.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted);
+    let content = |(place, finding): (Place, &Finding)| {
+        let cast = &check.pairs[place.pair].baseline.cast;
+        let entry = check.project.accepted_entry(&finding.fingerprint);
+        entry.is_none_or(|entry| lines.insert(entry.line)).then(|| AcceptedContent {
+            id: finding.harm.verdict,
+            operations: cast.names(),
+            title: finding_title::headline(finding, cast),
+            reason: entry.map(|entry| entry.reason.clone()),
+        })
+    };
+    findings.filter_map(content).collect()
+}
+
+fn outdated(AcceptedEntry { fingerprint, line, .. }: &AcceptedEntry) -> OutdatedContent {
+    let operations = Vec::from_iter(fingerprint.operations.clone()).join(" + ");
+    let place = if operations.is_empty() { operations } else { format!(" in {operations}") };
+    let text = format!(
+        "`{}`{place}. You can delete its entry at {}:{line}.",
+        fingerprint.verdict,
+        accepted::NAME
+    );
+    OutdatedContent { line: *line, text }
+}
+
+fn without_runs(cast: &Cast<'_>, result: Conclusion, reason: &str) -> PairContent {
+    PairContent {
+        operations: cast.names(),
+        is_retry: cast.is_retry,
+        result,
+        verdicts: Vec::new(),
+        notable: Vec::new(),
+        reason: Some(reason.to_owned()),
+        single_pauses: Counts::default(),
+        two_pauses: Counts::default(),
+        faults: Counts::default(),
+        caveats: Caveats::default(),
+    }
 }
 
 fn caveats(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Caveats {
@@ -91,14 +163,28 @@ fn pair(pair: &PairResult<'_>, check: &CheckResult<'_>) -> PairContent {
         missed: coverage.missed[it],
         left_out: coverage.pending[it],
     };
-    let mut verdicts: Vec<Verdict> = pair.findings.iter().map(|it| it.harm.verdict).collect();
-    verdicts.extend(pair.has_closed_procedure.then_some(Verdict::Procedure));
-    verdicts.dedup();
+    let (accepted, mut findings): (Vec<&Finding>, Vec<&Finding>) =
+        pair.findings.iter().partition(|finding| finding.severity == Severity::Accepted);
+    findings.sort_by_key(|finding| (finding.severity, finding.harm.verdict));
+    let verdicts = |is_listed: fn(&Finding) -> bool| {
+        let mut verdicts: Vec<Verdict> = findings
+            .iter()
+            .filter(|finding| is_listed(finding))
+            .map(|finding| finding.harm.verdict)
+            .collect();
+        verdicts.extend(pair.has_closed_procedure.then_some(Verdict::Procedure));
+        verdicts.dedup();
+        verdicts
+    };
+    let mut notable: Vec<String> =
+        verdicts(advice::is_notable).iter().map(Verdict::to_string).collect();
+    notable.extend((!accepted.is_empty()).then(|| format!("{} accepted", accepted.len())));
     PairContent {
         operations: pair.baseline.cast.names(),
         is_retry: pair.baseline.cast.is_retry,
         result,
-        verdicts,
+        verdicts: verdicts(|_| true),
+        notable,
         reason,
         single_pauses: counts(0),
         two_pauses: counts(1),
@@ -186,7 +272,16 @@ fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Cav
     let clauses = clauses.collect::<Vec<_>>().join(", and ");
     let is_replay = pairs.iter().any(|it| it.progress.is_replay);
     let has_allowed = findings.iter().any(|it| it.id.severity(false, &[]) == Severity::Failure);
-    let mut line = if has_allowed { "No failure in " } else { "No race in " }.to_owned();
+    let has_accepted =
+        check.findings().iter().any(|(_, finding)| finding.severity == Severity::Accepted);
+    let mut line = match (has_accepted, has_allowed) {
+        (true, _) if check.project.accepts_all => {
+            format!("{} has every failure of ", accepted::NAME)
+        }
+        (true, _) => "No new failure in ".to_owned(),
+        (false, true) => "No failure in ".to_owned(),
+        (false, false) => "No race in ".to_owned(),
+    };
     line += &if is_replay { "the replayed schedule".to_owned() } else { schedules(check) };
     match caveats.excused_schedules() {
         0 => {}
@@ -197,12 +292,12 @@ fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Cav
         line += " To search all schedules, omit --replay.";
     } else if is_complete {
         line += if check.project.shard.count > 1 {
-            " Every single pause of this shard ran."
+            " Every schedule of this shard with one pause ran."
         } else {
-            " Every single pause ran."
+            " Every schedule with one pause ran."
         };
     }
-    if let Some(pair) = pairs.first().filter(|_| check.project.operations.len() == 1) {
+    if let Some(pair) = pairs.first().filter(|_| check.project.operations().len() == 1) {
         line += &format!(
             " One after the other: {}.",
             finding_title::successes(pair.baseline.starting_with(Role::A))

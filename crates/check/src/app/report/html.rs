@@ -13,6 +13,9 @@ use crate::{
 };
 use locklab_report::html::linked;
 
+/// With more findings, the page begins with a list of them.
+const LISTED_FROM: usize = 2;
+
 pub(super) fn render(content: &Content) -> Markup {
     let (first, rest) = content.headline.split_once(". ").unwrap_or((&content.headline, ""));
     let (class, label) = match content.result {
@@ -29,7 +32,14 @@ pub(super) fn render(content: &Content) -> Markup {
                 @if let Some(reason) = &content.reason { pre.output { (reason) } }
             }
         }
+        @if content.findings.len() > LISTED_FROM { (overview(content)) }
         @for (index, it) in content.findings.iter().enumerate() { (finding(it, index + 1)) }
+        @if content.accepted_lines().next().is_some() {
+            section.part.panel {
+                h2 { "Accepted findings" }
+                dl.facts { @for (heading, text) in content.accepted_lines() { dt { (heading) } dd { (text) } } }
+            }
+        }
         @if let Some(reason) = content.reason.as_ref().filter(|_| content.result == Conclusion::Fail) {
             section.part.panel { h2 { "Not everything was checked" } pre.output { (reason) } }
         }
@@ -47,19 +57,35 @@ pub(super) fn render(content: &Content) -> Markup {
     }
 }
 
+fn overview(content: &Content) -> Markup {
+    html! {
+        section.part.panel {
+            h2 { "Findings" }
+            ol.overview {
+                @for (index, finding) in content.findings.iter().enumerate() {
+                    li { code { (finding.tier) } " " a href={ "#finding-" (index + 1) } { (finding.title) } }
+                }
+            }
+        }
+    }
+}
+
 fn finding(finding: &FindingContent, number: usize) -> Markup {
     let (class, label) = match finding.severity {
         Severity::Failure => ("pill wrong", "FAIL"),
         Severity::Warning => ("pill not-passed", "WARNING"),
-        Severity::Note => ("pill", "NOTE"),
+        Severity::Note | Severity::Accepted => ("pill", "NOTE"),
     };
     html! {
         section.panel.answer-card.finding id={ "finding-" (number) } {
-            p.kicker { code { (finding.id) } span class=(class) { (label) } }
+            p.kicker { code { (finding.id) } " Tier: " (finding.tier) span class=(class) { (label) } }
             h2 { (finding.title) }
             @if finding.differences.len() > 1 {
                 ul.differences { @for it in &finding.differences[1..] { li { (it.text) "." } } }
             }
+            @if let Some(relevance) = finding.relevance() { p { (relevance) } }
+            @if let Some(pairs) = finding.other_pairs() { p { (pairs) } }
+            @for title in &finding.other_harms { p { "Also: " (title) } }
             @if !finding.conflict.is_empty() { (steps(finding, &finding.conflict, false)) }
             @if let Some((anomaly, cause)) = finding.anomaly.zip(finding.cause.as_ref()) {
                 p { b { (anomaly) ":" } " " (linked(cause)) }

@@ -17,7 +17,7 @@ use locklab_report::{Part, counted};
 pub(super) const CHECKABLE: &str = "the application can be checked";
 
 pub(super) fn of(check: &CheckResult<'_>, content: &Content) -> Vec<Part> {
-    let findings = check.findings().into_iter().map(|(_, it)| it).zip(&content.findings);
+    let findings = check.causes().into_iter().map(|cause| cause[0].1).zip(&content.findings);
     let failures: Vec<(&Finding, &FindingContent)> =
         findings.filter(|(it, _)| it.severity == Severity::Failure).collect();
     let project = check.project;
@@ -64,7 +64,14 @@ fn add_passes(part: &mut Part, project: &Project, content: &Content) {
         (Verdict::LostEvent, content.pairs.iter().any(|it| it.faults.run > 0)),
         (Verdict::Error, true),
     ];
-    let is_found = |verdict: Verdict| content.findings.iter().any(|it| it.id == verdict);
+    let is_found = |verdict: Verdict| {
+        content
+            .findings
+            .iter()
+            .map(|finding| finding.id)
+            .chain(content.accepted.iter().map(|finding| finding.id))
+            .any(|id| id == verdict)
+    };
     for (verdict, _) in
         tested.into_iter().filter(|(verdict, is_tested)| *is_tested && !is_found(*verdict))
     {
@@ -152,7 +159,7 @@ fn scope(project: Option<&Project>, facts: &[Fact]) -> Part {
     let rows = facts.iter().map(|it| vec![it.name.to_owned(), it.text.clone()]);
     let mut part = Part::new("Scope");
     part.table("What was checked", &["property", "value"], rows.collect());
-    let command = project.and_then(|it| it.operations.first()).map(|it| it.action.display());
+    let command = project.and_then(|it| it.operations().first()).map(|it| it.action.display());
     part.evidence.push(json!({ "command": command.unwrap_or_default() }));
     part
 }

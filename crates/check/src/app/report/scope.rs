@@ -30,7 +30,7 @@ pub(super) fn commands(project: &Project) -> Vec<Fact> {
         text: text.replace(char::is_control, " "),
         is_notable: false,
     };
-    let operations = project.operations.iter().map(|it| match &it.name {
+    let operations = project.operations().iter().map(|it| match &it.name {
         Some(name) => fact("Operation", format!("{name}: {}", it.action.display())),
         None => fact("Command", it.action.display()),
     });
@@ -55,7 +55,7 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
     };
     let steps =
         || check.pairs.iter().flat_map(|it| it.baseline.starting_with(Role::A).steps_of(Role::A));
-    if let Some(pair) = check.pairs.first().filter(|_| project.operations.len() == 1) {
+    if let Some(pair) = check.pairs.first().filter(|_| project.operations().len() == 1) {
         let count = |is_counted: fn(Kind) -> bool| {
             pair.baseline
                 .starting_with(Role::A)
@@ -187,7 +187,7 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
     add("Not compared", true, Some(NOT_COMPARED.to_owned()));
     let mut unchecked = vec!["a third operation", "a third pause"];
     unchecked.extend(
-        (!project.operations.iter().all(|it| it.is_idempotent))
+        (!project.operations().iter().all(|it| it.is_idempotent))
             .then_some("crashes (see --idempotent)"),
     );
     unchecked.extend(
@@ -215,7 +215,7 @@ fn schedules(check: &CheckResult<'_>) -> String {
     }
     let left_out = sum(|it| it.progress.coverage.pending[1]);
     if check.pairs.iter().any(|it| it.failures().next().is_some()) {
-        text += ". After a finding, only the suspicious pauses run";
+        text += ". After wrong data is found, only the schedules with one pause run";
     } else if left_out > 0 {
         let flag = if check.pairs.iter().any(|it| it.progress.is_out_of_time) {
             "--time"

@@ -21,6 +21,8 @@ const WIDTH: std::ops::RangeInclusive<usize> = 40..=100;
 /// Without `--details`: the most differences after the first, and lines of a program's output.
 const DIFFERENCES_MAX: usize = 3;
 const EXCERPT_LINES_MAX: usize = 3;
+/// Any further finding gets only its title.
+const FULL_MAX: usize = 3;
 const INDENT: usize = 2;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -51,11 +53,16 @@ pub(super) fn render(
         writer.paragraph(0, &content.headline, colour.on_default().bold());
         writer.reason(content.reason.as_deref());
     }
-    for finding in &content.findings {
-        if !writer.finding(finding) {
-            return writer.text;
-        }
+    let shows_all = verbosity == Verbosity::Details;
+    let findings: Vec<&FindingContent> =
+        content.findings.iter().filter(|finding| finding.is_notable || shows_all).collect();
+    let (full, brief) =
+        findings.split_at(if shows_all { findings.len() } else { findings.len().min(FULL_MAX) });
+    if !full.iter().all(|finding| writer.finding(finding)) {
+        return writer.text;
     }
+    writer.further_findings(brief);
+    writer.accepted(content);
     if content.result == Conclusion::Fail && content.reason.is_some() {
         writer.blank();
         writer.paragraph(0, "Not everything was checked:", Style::new());
@@ -121,12 +128,45 @@ impl Writer {
         }
     }
 
+    fn further_findings(&mut self, findings: &[&FindingContent]) {
+        if !findings.is_empty() && self.verbosity != Verbosity::Quiet {
+            self.blank();
+            let count = counted(findings.len() as u64, "more finding", "more findings");
+            self.paragraph(
+                0,
+                &format!("{count}, which --details and --html show in full:"),
+                Style::new().bold(),
+            );
+        }
+        for finding in findings {
+            let place = finding
+                .location()
+                .map(|line| format!(" See {}:{}.", line.file, line.line))
+                .unwrap_or_default();
+            self.wrapped(
+                0,
+                INDENT,
+                &format!("[{}] {}{place}", finding.tier, finding.title),
+                Style::new(),
+            );
+        }
+    }
+
+    fn accepted(&mut self, content: &Content) {
+        for (number, (heading, text)) in content.accepted_lines().enumerate() {
+            if number == 0 {
+                self.blank();
+            }
+            self.wrapped(0, INDENT, &format!("{heading}: {text}"), Style::new());
+        }
+    }
+
     /// Returns false if the rest of the finding is not known yet.
     fn finding(&mut self, finding: &FindingContent) -> bool {
         let style = match finding.severity {
             Severity::Failure => AnsiColor::Red.on_default().bold(),
             Severity::Warning => AnsiColor::Yellow.on_default().bold(),
-            Severity::Note => Style::new(),
+            Severity::Note | Severity::Accepted => Style::new(),
         };
         self.blank();
         self.paragraph(0, &finding.title, style);
@@ -145,6 +185,13 @@ impl Writer {
             };
             self.wrapped(INDENT, 2 * INDENT, &format!("{}.{rest}", difference.text), Style::new());
         }
+        let remarks = finding
+            .relevance()
+            .map(str::to_owned)
+            .into_iter()
+            .chain(finding.other_pairs())
+            .chain(finding.other_harms.iter().map(|title| format!("Also: {title}")));
+        remarks.for_each(|remark| self.wrapped(INDENT, 2 * INDENT, &remark, Style::new()));
         if finding.severity == Severity::Note {
             return true;
         }
@@ -301,7 +348,7 @@ impl Writer {
             );
             return self.paragraph(
                 0,
-                &format!("Ran {schedules}. --details and --html show every step."),
+                &format!("Ran {schedules}. --details and --html show every step. To let the check pass with these findings, add --accept once."),
                 Style::new(),
             );
         }

@@ -10,7 +10,7 @@ use crate::app::{
         history::Event,
         ids::Slot,
         plan::FaultKind,
-        step::{Step, Tampering},
+        step::{Step, StepIndex, Tampering},
     },
     search::findings::Finding,
     statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
@@ -70,17 +70,7 @@ impl<'a> Transcript<'a> {
             }
             Event::Paused(_) | Event::Polled(_) | Event::Stalled(_) => false,
         };
-        let mut lines: Vec<Line> = Vec::new();
-        let mut located = BTreeSet::new();
-        for mut line in run.events.iter().filter(is_shown).filter_map(|event| self.line(*event)) {
-            // The other actor's copy of a statement comes from the same line.
-            if !located.insert(line.origin()) {
-                line.source.clear();
-                line.comment = None;
-            }
-            lines.push(line);
-        }
-        lines
+        run.events.iter().filter(is_shown).filter_map(|event| self.line(*event)).collect()
     }
 
     fn line(&self, event: Event) -> Option<Line> {
@@ -100,12 +90,14 @@ impl<'a> Transcript<'a> {
             }
             Event::Answered(index) if run.events.contains(&Event::Waited(index)) => {
                 let step = &run.steps[index];
-                Some(Line { result: self.result(step), ..remark(step.slot, "resumes")? })
+                Some(Line {
+                    result: self.result(step),
+                    step: Some(index),
+                    ..remark(step.slot, "resumes")?
+                })
             }
-            Event::Answered(index) => self.step(&run.steps[index], self.result(&run.steps[index])),
-            Event::Waited(index) => {
-                self.step(&run.steps[index], Some("waits for a lock".to_owned()))
-            }
+            Event::Answered(index) => self.step(index, self.result(&run.steps[index])),
+            Event::Waited(index) => self.step(index, Some("waits for a lock".to_owned())),
             Event::Paused(index) => remark(run.steps[index].slot, "paused"),
             Event::Polled(slot) => remark(slot, "keeps retrying"),
             Event::Stalled(slot) => remark(slot, "waits outside the database"),
@@ -121,7 +113,8 @@ impl<'a> Transcript<'a> {
         self.slots.iter().position(|it| *it == slot)
     }
 
-    fn step(&self, step: &Step, result: Option<String>) -> Option<Line> {
+    fn step(&self, index: StepIndex, result: Option<String>) -> Option<Line> {
+        let step = &self.finding.run.steps[index];
         let preamble: String = step.preamble.iter().map(|it| format!("{it}; ")).collect();
         Some(Line {
             actor: self.column(step.slot)?,
@@ -133,8 +126,9 @@ impl<'a> Transcript<'a> {
                 .request
                 .and_then(|it| self.finding.run.exchanges.get(it))
                 .map(|it| it.request.clone()),
-            source: self.finding.follow_up.sources.of(step.statement.label()),
+            source: self.finding.follow_up.sources.of(&self.finding.run, index),
             comment: step.statement.comment.clone(),
+            step: Some(index),
         })
     }
 
