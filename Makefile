@@ -116,6 +116,7 @@ install-examples:
 	@ruby -e 'gem "sidekiq"' 2>/dev/null || scripts/need - ruby-sidekiq
 	@ruby -e 'gem "railties"' 2>/dev/null || scripts/need - ruby-railties
 	@ruby -e 'gem "webrick"' 2>/dev/null || scripts/need - ruby-webrick
+	@ruby -e 'gem "puma"' 2>/dev/null || scripts/need - puma
 	@ruby -e 'gem "activerecord"' 2>/dev/null || scripts/need - ruby-activerecord
 	@ruby -e 'gem "pg"' 2>/dev/null || scripts/need - ruby-pg
 	@ruby -e 'gem "mysql2"' 2>/dev/null || scripts/need - ruby-mysql2
