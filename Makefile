@@ -121,6 +121,7 @@ install-examples:
 	@ruby -e 'gem "pg"' 2>/dev/null || scripts/need - ruby-pg
 	@ruby -e 'gem "mysql2"' 2>/dev/null || scripts/need - ruby-mysql2
 	@scripts/need php php-cli
+	@scripts/need /usr/share/php/Illuminate/Foundation php-laravel-framework
 	@scripts/need /usr/share/php/Illuminate/Database php-illuminate-database
 	@php -m | grep -qx pdo_pgsql || scripts/need - php-pgsql
 	@php -m | grep -qx pdo_mysql || scripts/need - php-mysql
