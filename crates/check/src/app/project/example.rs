@@ -66,9 +66,10 @@ pub fn write_example(args: &CheckAppArgs) -> Option<Result<String, String>> {
     let [(name, source), _] = files;
     let project = format!(
         "# `locklab check-app` checks every pair of these operations, and each against itself.\n\
-         db = \"{}\"\nsetup = \"{interpreter} {name} setup\"\n\n\
-         [operations.buy]\nrun = \"{interpreter} {name} buy\"\n\n\
-         [operations.restock]\nrun = \"{interpreter} {name} restock\"\n",
+         db = \"{}\"\nsetup = \"{interpreter} {name} setup\"\n\
+         serve = \"{interpreter} {name} serve\"\n\n\
+         [operations.buy]\nrequest = \"POST /buy\"\nform = {{ buyer = \"$BUYER\" }}\n\n\
+         [operations.restock]\nrequest = \"POST /restock\"\n",
         args.db
     );
     let written = fs::create_dir(&folder).and_then(|()| {
