@@ -103,7 +103,8 @@ async fn exhaustive_two_commands_lead_from_the_readme_to_a_verdict() {
     let readme = repository::read("README.md");
     let first = readme.lines().find(|line| line.contains("check-app --example")).unwrap();
     let first = first.trim_start_matches("target/release/").split('#').next().unwrap();
-    let mut command = shell(&format!("eval \"$({first} | grep '^  ')\""));
+    // Recording waits for a person.
+    let mut command = shell(&format!("eval \"$({first} | grep '^  ' | grep -v -e --record)\""));
     let folder = tempfile::tempdir().unwrap();
     // pip needs its configuration.
     let is_own = |name: &str| name == "PATH" || name.starts_with("LOCKLAB_");

@@ -80,9 +80,14 @@ pub fn write_example(args: &CheckAppArgs) -> Option<Result<String, String>> {
     Some(match written {
         Ok(()) => Ok(format!(
             "Wrote {folder}/{name}, a shop that can sell its last unit twice, and lose a delivery.\n\
-             To find both races:\n\n  cd {folder} && {install} &&\n  {} check-app\n\n\
+             First install its packages:\n\n  cd {folder} && {install}\n\n\
+             To find both races, run this command, and open the URL that it prints. Buy a pair of\n\
+             sneakers and restock in your browser, and then press Enter in the terminal:\n\n  \
+             {program} check-app --record\n\n\
+             Without a browser, you can check the requests in locklab.toml instead:\n\n  \
+             {program} check-app\n\n\
              Then apply the FIX on line {line} of {name}, and check it again.\n",
-            program()
+            program = program()
         )),
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Err(format!(
             "{folder} already exists, and was left unchanged. Remove it, or run this in another folder"
