@@ -12,6 +12,14 @@ use crate::support::{
     repository,
 };
 
+/// The framework, the interpreter and the file of each example.
+const SHOPS: [(&str, &str, &str); 4] = [
+    ("django", "python", "shop.py"),
+    ("rails", "ruby", "shop.rb"),
+    ("laravel", "php", "shop.php"),
+    ("node", "node", "shop.js"),
+];
+
 /// Replaces the line after the `FIX:` comment with the code in that comment.
 fn fixed(source: &str) -> String {
     let (before, rest) = source.split_once(" FIX: ").unwrap();
@@ -78,9 +86,7 @@ async fn assert_race_and_fix(framework: &str, file: &str, db: &str) {
 #[tokio::test]
 #[ignore = "slow"]
 async fn exhaustive_each_example_races_until_its_fix_is_applied() {
-    for (framework, file) in
-        [("django", "shop.py"), ("rails", "shop.rb"), ("laravel", "shop.php"), ("node", "shop.js")]
-    {
+    for (framework, _, file) in SHOPS {
         let on = |db| assert_race_and_fix(framework, file, db);
         tokio::join!(on("postgres"), on("mysql"));
     }
@@ -111,6 +117,28 @@ async fn exhaustive_two_commands_lead_from_the_readme_to_a_verdict() {
     command.envs(std::env::vars().filter(|(name, _)| !is_own(name))).current_dir(&folder);
     let (code, output) = run(command).await;
     assert!(code == 1 && output.contains("Race: both succeeded"), "{output}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_the_commands_of_each_example_race_too() {
+    for (framework, interpreter, file) in SHOPS {
+        let folder = tempfile::tempdir().unwrap();
+        let shop = write(folder.path(), framework, "postgres").await;
+        let project = format!(
+            "setup = '{interpreter} {file} setup'\n\
+             operations.buy.run = '{interpreter} {file} buy'\n\
+             operations.restock.run = '{interpreter} {file} restock'\n"
+        );
+        fs::write(shop.join("locklab.toml"), project).unwrap();
+        let mut command = check_app("--budget 1");
+        command.current_dir(&shop);
+        let (code, output) = run(command).await;
+        assert_eq!(code, 1, "{framework}: {output}");
+        for race in ["Race: both succeeded", "Race between buy and restock"] {
+            assert!(output.contains(race), "{framework}: {output}");
+        }
+    }
 }
 
 #[tokio::test]
