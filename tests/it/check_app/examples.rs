@@ -2,14 +2,29 @@
 
 use std::{
     fs,
+    os::unix::process::CommandExt,
     path::{Path, PathBuf},
+    process::{Child, Command, Stdio},
 };
+
+use nix::{
+    sys::signal::{Signal, killpg},
+    unistd::Pid,
+};
+use reqwest::{Client, StatusCode, redirect::Policy};
+use thirtyfour::By;
+use url::Url;
 
 use crate::support::{
     binary::{self, text},
+    browser::Browser,
     check_app_command::{check_app, report, run, shell, verdict},
     cpu_budget::{Share, reserve},
+    locklab_server::until,
+    proxy::Port,
     repository,
+    sql_servers::Postgres,
+    timeouts::DEADLINE,
 };
 
 /// The framework, the interpreter and the file of each example.
@@ -138,6 +153,78 @@ async fn exhaustive_the_commands_of_each_example_race_too() {
         for race in ["Race: both succeeded", "Race between buy and restock"] {
             assert!(output.contains(race), "{framework}: {output}");
         }
+    }
+}
+
+/// A command that gets the variables of this database, as it would from `check-app`.
+fn with_database(script: &str, shop: &Path, postgres: &Postgres) -> Command {
+    let url = Url::parse(&postgres.url).unwrap();
+    let mut command = shell(script);
+    command.current_dir(shop).envs([
+        ("DATABASE_URL", url.as_str()),
+        ("DB_CONNECTION", "pgsql"),
+        ("DB_HOST", url.host_str().unwrap()),
+        ("DB_PORT", url.port().unwrap().to_string().as_str()),
+        ("DB_DATABASE", url.path().trim_start_matches('/')),
+        ("DB_USERNAME", url.username()),
+        ("DB_PASSWORD", ""),
+    ]);
+    command
+}
+
+/// A server in its own process group, which is killed on drop. PHP's server is a child process.
+struct ShopServer(Child);
+
+impl Drop for ShopServer {
+    fn drop(&mut self) {
+        killpg(Pid::from_raw(self.0.id().cast_signed()), Signal::SIGKILL).ok();
+        self.0.wait().ok();
+    }
+}
+
+/// Submits a form, and waits for a page with this text.
+async fn submit(browser: &Browser, action: &str, expected: &str) {
+    let button = By::Css(format!("form[action='{action}'] button"));
+    browser.driver.find(button).await.unwrap().click().await.unwrap();
+    browser.wait_for(expected, &format!("document.body.innerText.includes('{expected}')")).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_the_page_of_each_example_buys_and_restocks() {
+    let client = Client::builder().no_proxy().timeout(DEADLINE).redirect(Policy::none());
+    let client = client.build().unwrap();
+    for (framework, interpreter, file) in SHOPS {
+        let folder = tempfile::tempdir().unwrap();
+        let shop = write(folder.path(), framework, "postgres").await;
+        let browser = Browser::start().await;
+        let postgres = Postgres::shared().await;
+        let command = |name: &str| {
+            with_database(&format!("exec {interpreter} {file} {name}"), &shop, &postgres)
+        };
+        let setup = binary::output(command("setup")).await;
+        assert!(setup.status.success(), "{framework}: {}", text(&setup.stderr));
+
+        let port = Port::take();
+        let mut serve = command("serve");
+        serve.env("PORT", port.number().to_string()).process_group(0).stderr(Stdio::null());
+        let _server = ShopServer(serve.spawn().unwrap());
+        let url = format!("http://127.0.0.1:{}", port.number());
+        until(&format!("{framework} listens"), async || client.get(&url).send().await.is_ok())
+            .await;
+
+        browser.open(&url).await;
+        submit(&browser, "/buy", "Order 1, for buyer 1").await;
+        browser.assert_no_console_or_external_requests(&url).await;
+        submit(&browser, "/buy", "sold out").await;
+        let buy = || client.post(format!("{url}/buy"));
+        assert_eq!(buy().send().await.unwrap().status(), StatusCode::CONFLICT, "{framework}");
+
+        submit(&browser, "/restock", "in stock: 10").await;
+        assert_eq!(buy().send().await.unwrap().status(), StatusCode::SEE_OTHER, "{framework}");
+        let form = buy().header("content-type", "application/x-www-form-urlencoded");
+        let invalid = form.body("buyer=one").send().await.unwrap();
+        assert_eq!(invalid.status(), StatusCode::BAD_REQUEST, "{framework}");
     }
 }
 
