@@ -1,17 +1,18 @@
 """Times `locklab check-app`: its first finding, and what a schedule costs.
 
 Usage: python3 benches/check_app.py LOCKLAB [OLDER]. It needs PostgreSQL, psql, and a `python` with
-Django. OLDER is a binary from before --jobs, whose report is printed with its first finding.
+Django. OLDER is an earlier binary to compare with. Each binary checks its own Django example.
 """
 
 import json
+import os
+import shutil
 import subprocess
 import sys
 import tempfile
 import time
 from pathlib import Path
 
-SHOP = Path(__file__).resolve().parents[1] / "crates/check/shops/django/shop.py"
 # On Debian, the psql in PATH is a Perl script that takes longer to start than psql itself.
 PSQL = str(max(Path("/usr/lib/postgresql").glob("*/bin/psql"), default="psql"))
 SEED = """CREATE TABLE products (id int PRIMARY KEY, stock int, sold int);
@@ -37,13 +38,21 @@ DIRECT_RUNS = 20
 
 def first_finding(locklab: str) -> tuple[float, float]:
     """Returns the seconds until the Django example's race is announced, and until the end."""
-    flags = ["--setup", f"python {SHOP} setup", "--", "python", str(SHOP), "buy"]
-    started = time.monotonic()
-    with subprocess.Popen(
-        [locklab, "check-app", *flags], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
-    ) as process:
-        found = [time.monotonic() for line in process.stdout or () if "Found " in line]
-    return found[0] - started, time.monotonic() - started
+    with tempfile.TemporaryDirectory() as folder:
+        write = [locklab, "check-app", "--example", "django"]
+        subprocess.run(write, cwd=folder, stdout=subprocess.DEVNULL, check=True)
+        project = Path(folder, "django-shop/locklab.toml")
+        project.write_text(project.read_text().replace(".venv/bin/", ""))
+        started = time.monotonic()
+        with subprocess.Popen(
+            [locklab, "check-app"],
+            cwd=project.parent,
+            stdout=subprocess.PIPE,
+            stderr=subprocess.STDOUT,
+            text=True,
+        ) as process:
+            found = [time.monotonic() for line in process.stdout or () if "Found " in line]
+        return found[0] - started, time.monotonic() - started
 
 
 def setup(rows: int) -> str:
@@ -88,7 +97,7 @@ def main() -> None:
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
     for locklab in sys.argv[1:]:
-        found, ended = first_finding(locklab)
+        found, ended = first_finding(os.path.abspath(shutil.which(locklab) or locklab))
         print(f"{locklab}\n  Django example: found after {found:.1f} s, ended after {ended:.1f} s")
         for rows in (10, 100_000):
             print(f"  {rows} rows: {schedule_ms(locklab, rows):.0f} ms per schedule")
