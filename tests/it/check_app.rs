@@ -12,6 +12,7 @@ mod project_file;
 mod safety;
 mod search;
 mod symptoms;
+mod transparency;
 
 use std::fs;
 

@@ -52,5 +52,6 @@ pub mod standalone_redis;
 pub mod static_site;
 pub mod stock_driver;
 pub mod strategy_status;
+pub mod temp_project;
 pub mod timeouts;
 pub mod zookeeper_server;

@@ -15,7 +15,7 @@ use crate::{
             dialect::Dialect,
             parsed::{Label, Query, Statement},
             reply::Reply,
-            sql_facts::{Interior, Kind},
+            sql_facts::{Interior, Kind, Lock},
             sql_tokenizer::Sql,
         },
     },
@@ -36,6 +36,8 @@ pub(crate) struct Session {
     /// Whether the open transaction has steps other than polls.
     has_steps: bool,
     is_blocked: bool,
+    /// Whether it may have taken an advisory lock since its last reset.
+    may_have_lock: bool,
     preamble: Vec<String>,
     /// The step in progress.
     step: Option<Ticket<StepIndex>>,
@@ -62,6 +64,7 @@ impl Session {
             transaction: None,
             has_steps: false,
             is_blocked: false,
+            may_have_lock: false,
             preamble: Vec::new(),
             step: None,
             idle_label: None,
@@ -116,6 +119,15 @@ impl Session {
     /// Waits until the statement may be sent.
     pub(crate) async fn hold(&mut self, statement: Option<Statement>) -> Result<(), Closed> {
         let Some((slot, statement)) = self.slot.zip(statement) else { return Ok(()) };
+        if statement.is_pool_reset {
+            // Without a lock to release, no other session can notice it.
+            if !mem::take(&mut self.may_have_lock) {
+                return Ok(());
+            }
+        } else {
+            self.may_have_lock |= statement.facts.lock == Some(Lock::SessionAdvisory)
+                || statement.footprint.is_unknown;
+        }
         match statement.kind {
             Kind::Begin if self.preamble.len() < PREAMBLE_MAX => {
                 self.preamble.push(statement.text);

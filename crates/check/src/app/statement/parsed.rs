@@ -11,7 +11,7 @@ use crate::{
         footprint::Footprint,
         sql_facts::{
             Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
-            interior, target,
+            interior, releases_all_locks, target,
         },
         sql_tokenizer::{Clauses, Sql, Word},
     },
@@ -92,6 +92,9 @@ pub(crate) struct Statement {
     pub interior: Interior,
     /// Whether it calls a stored routine that takes several locks, between which it cannot be paused.
     pub calls_compound_routine: bool,
+    /// Whether it only clears its session's settings and advisory locks, as a pool does with a
+    /// connection that it gets back.
+    pub is_pool_reset: bool,
     /// Whether a trigger or a routine may send a notification for it.
     pub may_notify: bool,
     /// Whether the undo log would miss it, or change what it does.
@@ -167,7 +170,11 @@ impl Statement {
             ..Self::default()
         };
         let mut effective = parts.iter().zip(kinds()).filter(|(_, kind)| *kind >= Kind::Read);
+        let mut held = parts.iter().zip(kinds()).filter(|(_, kind)| *kind != Kind::Incidental);
+        statement.is_pool_reset =
+            statement.kind == Kind::Write && held.all(|(words, _)| releases_all_locks(words));
         statement.interior = match (effective.next(), effective.next()) {
+            _ if statement.is_pool_reset => Interior::Atomic,
             (Some((words, Kind::Write)), None) if parts.len() == 1 => {
                 interior(words, &parsed[0], dialect, catalog)
             }
@@ -436,6 +443,8 @@ mod tests {
             ("BEGIN; SELECT buy(1); COMMIT", Interior::Closed),
             ("UPDATE products SET stock = stock - 1", Interior::Atomic),
             ("SELECT * FROM products FOR UPDATE", Interior::Atomic),
+            ("SELECT pg_advisory_unlock_all(); CLOSE ALL; UNLISTEN *; RESET ALL", Interior::Atomic),
+            ("SELECT pg_advisory_unlock_all(); DELETE FROM products", Interior::Closed),
         ] {
             assert_eq!(statement(text).interior, expected, "{text}");
         }

@@ -11,7 +11,8 @@ use crate::app::statement::{
 };
 
 /// Statements that neither read nor write rows.
-const SESSION_COMMANDS: [&str; 12] = [
+const SESSION_COMMANDS: [&str; 14] = [
+    "close",
     "deallocate",
     "desc",
     "describe",
@@ -23,6 +24,7 @@ const SESSION_COMMANDS: [&str; 12] = [
     "savepoint",
     "set",
     "show",
+    "unlisten",
     "use",
 ];
 /// Functions that use shared state without a table. Sequences are not compared, but their order counts.
@@ -226,6 +228,16 @@ pub(super) fn has_hidden_access(words: &[Word], catalog: &Catalog) -> bool {
     let is_plain = classify(words, catalog) < Kind::Write
         || WRITES.iter().chain(&["select", "with"]).any(|verb| keyword(words, 0) == *verb);
     !is_plain || names_any(words, &catalog.indirect) || words.iter().any(is_lock_function)
+}
+
+/// Whether all that a statement does is release every advisory lock of its session.
+pub(super) fn releases_all_locks(words: &[Word]) -> bool {
+    let mut names =
+        words.iter().map(|word| word.name.as_str()).filter(|name| *name != "pg_catalog");
+    matches!(
+        [names.next(), names.next(), names.next()],
+        [Some("select" | "do"), Some("pg_advisory_unlock_all" | "release_all_locks"), None]
+    )
 }
 
 pub(super) fn interior(

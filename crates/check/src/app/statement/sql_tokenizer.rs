@@ -13,8 +13,9 @@ const SELECT_LIST_MAX: usize = 30;
 const LINE_MAX: usize = 20_000;
 /// Tokens take many times the memory of their text.
 const TOKENS_MAX: usize = 100_000;
-const PLAIN_COMMANDS: &str = "begin call commit delete do end insert lock merge notify release \
-    replace rollback savepoint select set start unlock update with";
+const PLAIN_COMMANDS: &str = "begin call close commit deallocate delete discard do end insert \
+    listen lock merge notify release replace reset rollback savepoint select set start unlisten \
+    unlock update with";
 /// The most values, conditions and assignments that are kept of a statement.
 const TERMS_MAX: usize = 64;
 
