@@ -24,3 +24,39 @@ async fn a_reset_that_releases_a_lock_is_a_step() {
     let (code, output) = project.check("--details").await;
     assert!(code == 1 && output.contains("pg_advisory_unlock_all"), "{output}");
 }
+
+/// A project whose setup runs `schema` on MySQL, and whose operation is a Python script with `sql`.
+fn on_mysql(schema: &str, operation: &str) -> TempProject {
+    let client = r#"
+import os, pymysql
+E = os.environ
+BUYER = int(E["BUYER"])
+cursor = pymysql.connect(host=E["DB_HOST"], port=int(E["DB_PORT"]), user=E["DB_USER"],
+                         password=E["DB_PASSWORD"], database=E["DB_NAME"], autocommit=True).cursor()
+def sql(text):
+    cursor.execute(text)
+    return cursor.fetchall()
+"#;
+    let file = "db = 'mysql'\nsetup = 'python3 setup.py'\n[operations.a]\nrun = 'python3 a.py'";
+    TempProject::new(&[
+        ("locklab.toml", file),
+        ("setup.py", &format!("{client}for text in '''{schema}'''.split(';'): sql(text)")),
+        ("a.py", &format!("{client}{operation}")),
+    ])
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn row_count_is_that_of_the_applications_last_statement() {
+    let schema = "CREATE TABLE seats (id int PRIMARY KEY); CREATE TABLE bookings (seat int PRIMARY KEY);
+        CREATE TABLE log (n int); INSERT INTO seats VALUES (1), (2), (3), (4), (5), (6), (7), (8), (9), (10), (11)";
+    let operation = r#"
+sql("INSERT IGNORE INTO bookings SELECT id FROM seats")
+count = cursor.rowcount
+assert sql("SELECT ROW_COUNT()") == ((count,),)
+sql("INSERT INTO log SELECT id FROM seats WHERE id < 3")
+sql("INSERT INTO log SELECT id FROM seats WHERE id = 3 AND ROW_COUNT() = 2")
+assert cursor.rowcount == 1
+"#;
+    on_mysql(schema, operation).assert_passes("--budget 2").await;
+}

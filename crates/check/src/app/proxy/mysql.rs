@@ -5,7 +5,7 @@ use std::mem;
 use super::{
     gate::{REJECTION, Rewrite},
     mysql_packets::{
-        self as packets, AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, HEADER, IN_TRANSACTION,
+        self as packets, AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, EXECUTE, HEADER, IN_TRANSACTION,
         MORE_RESULTS, MULTI_STATEMENTS, OK, QUERY, QUIT, Requests, Responses, SEND_LONG_DATA,
         packet_length,
     },
@@ -43,6 +43,10 @@ struct Relay<'a> {
     capabilities: u32,
     /// Whether `LOCK TABLES` is in force, which a transaction would end.
     has_table_locks: bool,
+    /// The `ROW_COUNT()` of the client's last statement. `None` stands for -1.
+    row_count: Option<u64>,
+    /// Whether a statement of Locklab's has overwritten that on the server.
+    has_lost_row_count: bool,
     /// The sequence number of the next packet for the client.
     sequence: u8,
     /// The reply that the client has not seen yet.
@@ -58,6 +62,8 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         status: AUTOCOMMIT,
         capabilities: 0,
         has_table_locks: false,
+        row_count: Some(0),
+        has_lost_row_count: false,
         sequence: 0,
         held: Vec::new(),
     };
@@ -168,6 +174,7 @@ impl Relay<'_> {
     ) -> Result<bool, Closed> {
         let kind = statement.as_ref().map_or(Kind::Incidental, |it| it.kind);
         let interior = statement.as_ref().map_or(Interior::Atomic, |it| it.interior);
+        let reads_row_count = statement.as_ref().is_some_and(|it| it.facts.reads_row_count);
         if let Some(statement) = &statement {
             let verb = statement.facts.verb;
             let unlocks = verb == Verb::Unlock || statement.opens_transaction();
@@ -183,10 +190,20 @@ impl Relay<'_> {
         {
             self.run_unseen("SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE").await?;
         }
-        let reply = if self.session.must(Tampering::Reject) {
+        let is_rejected = self.session.must(Tampering::Reject);
+        let is_split = can_race_itself && !is_rejected && self.session.is_pausable();
+        if is_split {
+            self.run_unseen("BEGIN").await?;
+        }
+        if reads_row_count && self.has_lost_row_count {
+            for statement in row_count_statements(self.row_count) {
+                self.run_unseen(&statement).await?;
+            }
+        }
+        let reply = if is_rejected {
             let signal = format!("SIGNAL SQLSTATE 'HY000' SET MESSAGE_TEXT = '{REJECTION}'");
             self.exchange(&packets::command(QUERY, &signal), flags).await?
-        } else if can_race_itself && self.session.is_pausable() {
+        } else if is_split {
             return self.exchange_and_commit(request, interior, flags).await;
         } else {
             self.exchange(request, flags).await?
@@ -197,14 +214,13 @@ impl Relay<'_> {
         Ok(has_succeeded)
     }
 
-    /// Runs a statement in a transaction that the client does not see, whose commit is a step.
+    /// Runs a statement in the transaction that the client does not see, whose commit is a step.
     async fn exchange_and_commit(
         &mut self,
         request: &[u8],
         interior: Interior,
         flags: Flags,
     ) -> Result<bool, Closed> {
-        self.run_unseen("BEGIN").await?;
         let reply = self.exchange(request, Flags { cleared: IN_TRANSACTION, ..flags }).await?;
         let has_succeeded = !reply.is_error();
         self.session.finish(reply, true).await?;
@@ -219,10 +235,12 @@ impl Relay<'_> {
 
     async fn run_unseen(&mut self, statement: &str) -> Result<Reply, Closed> {
         let held = mem::take(&mut self.held);
-        let sequence = self.sequence;
+        let (sequence, row_count) = (self.sequence, self.row_count);
         let reply = self.exchange(&packets::command(QUERY, statement), Flags::default()).await;
         self.held = held;
         self.sequence = sequence;
+        self.row_count = row_count;
+        self.has_lost_row_count = true;
         reply
     }
 
@@ -248,6 +266,10 @@ impl Relay<'_> {
         if responses.reply.conflict() == Some(Conflict::Deadlock) {
             self.status &= !IN_TRANSACTION;
         }
+        if [QUERY, EXECUTE].contains(&request[HEADER]) {
+            self.row_count = responses.row_count;
+            self.has_lost_row_count = false;
+        }
         self.requests.record(&request[HEADER..], &responses);
         Ok(responses.reply)
     }
@@ -264,4 +286,17 @@ impl Relay<'_> {
             }
         }
     }
+}
+
+/// Statements after which `ROW_COUNT()` has this value. MySQL cannot set it, and replacing the call
+/// would miss prepared statements, so that many rows go into a temporary table.
+fn row_count_statements(count: Option<u64>) -> Vec<String> {
+    let Some(count) = count else { return vec!["SELECT 1".to_owned()] };
+    let ten = ["SELECT 0"; 10].join(" UNION ALL ");
+    let digits = 0..=count.checked_ilog10().unwrap_or(0);
+    let tables: Vec<String> = digits.map(|digit| format!("({ten}) AS t{digit}")).collect();
+    vec![
+        "CREATE TEMPORARY TABLE IF NOT EXISTS locklab_row_count (n tinyint)".to_owned(),
+        format!("INSERT INTO locklab_row_count SELECT 0 FROM {} LIMIT {count}", tables.join(", ")),
+    ]
 }

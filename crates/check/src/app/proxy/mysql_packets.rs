@@ -30,7 +30,7 @@ const FIELD_LIST: u8 = 0x04;
 const STATISTICS: u8 = 0x09;
 pub(super) const CHANGE_USER: u8 = 0x11;
 const PREPARE: u8 = 0x16;
-const EXECUTE: u8 = 0x17;
+pub(super) const EXECUTE: u8 = 0x17;
 pub(super) const SEND_LONG_DATA: u8 = 0x18;
 pub(super) const CLOSE: u8 = 0x19;
 const FETCH: u8 = 0x1c;
@@ -221,6 +221,8 @@ pub(crate) struct Responses {
     pub status: Option<(u8, usize)>,
     /// Whether the server has just asked for the file of `LOAD DATA LOCAL`.
     pub wants_file: bool,
+    /// What `ROW_COUNT()` returns next. `None` stands for -1, as after rows or an error.
+    pub row_count: Option<u64>,
     command: u8,
     expected: Expected,
     /// The id of a new statement, and its number of parameters.
@@ -238,6 +240,7 @@ impl Responses {
             reply: Reply::default(),
             status: None,
             wants_file: false,
+            row_count: None,
             command,
             expected: if is_list { Expected::Rows } else { Expected::Result },
             prepared: None,
@@ -263,6 +266,7 @@ impl Responses {
                 let conflict = conflict(fields.int(2)?);
                 let message = String::from_utf8_lossy(fields.0.get(6..).unwrap_or_default());
                 self.reply = Reply::error(&message, conflict);
+                self.row_count = None;
                 Expected::Nothing
             }
             Expected::Result if self.command == STATISTICS || is_eof => Expected::Nothing,
@@ -276,6 +280,7 @@ impl Responses {
             Expected::Result if first == OK => {
                 let written = fields.encoded_int()?;
                 fields.encoded_int()?;
+                self.row_count = Some(written);
                 if self.reply == Reply::Done || written > 0 {
                     self.reply = update_counts(fields.0).unwrap_or(Reply::written(written));
                 }

@@ -125,6 +125,8 @@ pub(crate) struct SqlFacts {
     pub if_locked: IfLocked,
     /// Whether it sends a PostgreSQL notification.
     pub notifies: bool,
+    /// Whether it asks MySQL how many rows the previous statement changed.
+    pub reads_row_count: bool,
     pub is_rollback: bool,
     /// Whether it is a `ROLLBACK TO`.
     pub has_savepoint: bool,
@@ -176,6 +178,7 @@ impl SqlFacts {
             is_shared_lock: is_shared_row || function.is_some_and(|name| name.ends_with("_shared")),
             if_locked,
             notifies: begins(&["notify"]) || words().any(is_notify_function),
+            reads_row_count: has("row_count"),
             is_rollback: begins(&["rollback", "abort"]),
             has_savepoint: begins(&["rollback"]) && has("to"),
             is_definition: begins(&["create", "alter", "drop", "rename"]),
