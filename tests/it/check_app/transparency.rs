@@ -60,3 +60,20 @@ assert cursor.rowcount == 1
 "#;
     on_mysql(schema, operation).assert_passes("--budget 2").await;
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_column_that_updates_itself_is_restored() {
+    let time = "at timestamp(6) DEFAULT '2020-01-01' ON UPDATE CURRENT_TIMESTAMP(6)";
+    let schema = format!(
+        "CREATE TABLE cards (id int PRIMARY KEY, n int, {time}); CREATE TABLE keyless (n int, {time});
+         INSERT INTO cards (id, n) VALUES (1, 0), (2, 0), (3, 0); INSERT INTO keyless (n) VALUES (0)"
+    );
+    let operation = r#"
+assert sql("SELECT YEAR(at) FROM cards WHERE id = 2") == ((2020,),)
+sql("UPDATE cards SET n = n + (id = 1), at = IF(id = 3, NOW(6), at)")
+sql("UPDATE cards SET n = 0 WHERE id = 2")
+sql("UPDATE keyless SET n = 0")
+"#;
+    on_mysql(&schema, operation).assert_passes("--budget 2").await;
+}

@@ -126,11 +126,15 @@ JOIN information_schema.referential_constraints r
 WHERE r.delete_rule NOT IN ('RESTRICT', 'NO ACTION') OR r.update_rule NOT IN ('RESTRICT', 'NO ACTION')";
 const NOT_TRANSACTIONAL: &str =
     "SELECT table_schema, table_name FROM information_schema.tables WHERE engine <> 'InnoDB'";
+const SELF_UPDATING: &str = "SELECT table_schema, table_name, column_name \
+    FROM information_schema.columns WHERE LOWER(extra) LIKE '%on update%'";
 const TRIGGERS: &str = "SELECT event_object_schema, event_object_table, trigger_name \
     FROM information_schema.triggers ORDER BY action_order";
 
 /// In the log, marks a change that a foreign key may have cascaded.
 const CASCADE_MARK: i32 = -1;
+/// In the log, marks an update that may not have happened. Its `delta` is the table's number.
+const DOUBT_MARK: i32 = -2;
 
 const NUMBER_TYPES: [&str; 9] =
     ["tinyint", "smallint", "mediumint", "int", "bigint", "decimal", "float", "double", "year"];
@@ -255,6 +259,11 @@ async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -
     for [database, table] in connection.texts(NOT_TRANSACTIONAL).await? {
         schema.not_transactional.extend(find(&database, &table));
     }
+    let mut self_updating: BTreeMap<usize, BTreeSet<String>> = BTreeMap::new();
+    for [database, table, column] in connection.texts(SELF_UPDATING).await? {
+        let Some(table) = find(&database, &table) else { continue };
+        self_updating.entry(table).or_default().insert(column);
+    }
     for [database, table, name] in connection.texts(TRIGGERS).await? {
         let Some(table) = find(&database, &table) else { continue };
         let database = identifier(&database);
@@ -272,11 +281,14 @@ async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -
     );
     connection.query(&create).await?;
     for (index, table) in tables.iter().enumerate() {
-        for sql in log_triggers(&undo, index, table, referenced.get(&Some(index))) {
+        let referenced = referenced.get(&Some(index));
+        for sql in log_triggers(&undo, index, table, referenced, self_updating.get(&index)) {
             connection.query(&sql).await?;
         }
     }
-    for &index in schema.children.union(&schema.not_transactional) {
+    let scanned =
+        &(&schema.children | &schema.not_transactional) | &self_updating.into_keys().collect();
+    for index in scanned {
         let table = &tables[index];
         let rows = format!("SELECT {index}, {} FROM {} t", image(table, "t"), table.quoted);
         connection.query(&format!("INSERT INTO {undo}.seed {rows}")).await?;
@@ -285,12 +297,14 @@ async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -
     Ok(schema)
 }
 
-/// The triggers of one table. Cascading foreign keys refer to its `referenced` columns.
+/// The triggers of one table. Cascading foreign keys refer to its `referenced` columns, and the
+/// `self_updating` ones have `ON UPDATE CURRENT_TIMESTAMP`.
 fn log_triggers(
     undo: &str,
     index: usize,
     table: &Table,
     referenced: Option<&BTreeSet<String>>,
+    self_updating: Option<&BTreeSet<String>>,
 ) -> [String; 3] {
     let log = |row, delta| {
         format!(
@@ -307,10 +321,25 @@ fn log_triggers(
     };
     let changed = referenced.into_iter().flatten().map(|it| format!("NOT (OLD.{it} <=> NEW.{it})"));
     let changed = changed.collect::<Vec<_>>().join(" OR ");
+    // If an update changes nothing, the row keeps its time, but the trigger may see a new one.
+    let doubt = self_updating.map_or_else(String::new, |names| {
+        let mut others = table.clone();
+        others.columns.retain(|column| !names.contains(&column.name) && !column.is_generated);
+        let is_same = |table: &Table| match table.columns[..] {
+            [] => "TRUE".to_owned(),
+            _ => format!("{} = {}", image(table, "OLD"), image(table, "NEW")),
+        };
+        format!(
+            "IF {} AND NOT ({}) THEN \
+             INSERT INTO {undo}.changes VALUES (UUID(), {DOUBT_MARK}, {index}, ''); END IF;",
+            is_same(&others),
+            is_same(table)
+        )
+    });
     let database = table.quoted.split_once("`.`").map_or("", |(database, _)| database);
     let bodies = [
         ("insert", log("NEW", 1)),
-        ("update", log("OLD", -1) + &log("NEW", 1) + &mark(&changed)),
+        ("update", log("OLD", -1) + &log("NEW", 1) + &mark(&changed) + &doubt),
         ("delete", log("OLD", -1) + &mark("TRUE")),
     ];
     bodies.map(|(event, body)| {
@@ -323,7 +352,7 @@ fn log_triggers(
 }
 
 impl Schema {
-    /// Compares the tables whose triggers may have missed a change with their copy of the seed,
+    /// Compares the tables whose triggers may have misreported a change with their copy of the seed,
     /// and replaces their log entries.
     async fn log_untriggered_changes(
         &self,
@@ -331,13 +360,17 @@ impl Schema {
         tables: &[Arc<Table>],
     ) -> Measured<()> {
         let undo = format!("{}_undo", self.main);
-        let marks = format!("FROM {undo}.changes WHERE relation = {CASCADE_MARK}");
+        let marks = format!("FROM {undo}.changes WHERE relation < 0");
         let mut scanned = self.not_transactional.clone();
-        if !self.children.is_empty()
-            && !connection.query(&format!("SELECT 1 {marks} LIMIT 1")).await?.is_empty()
-        {
+        let found = connection.texts(&format!("SELECT DISTINCT relation, delta {marks}")).await?;
+        if !found.is_empty() {
             connection.query(&format!("DELETE {marks}")).await?;
-            scanned.extend(&self.children);
+        }
+        for [mark, table] in found {
+            match mark.parse()? {
+                CASCADE_MARK => scanned.extend(&self.children),
+                _ => scanned.extend([table.parse::<usize>()?]),
+            }
         }
         for index in scanned {
             let table = &tables[index];
