@@ -77,3 +77,24 @@ sql("UPDATE keyless SET n = 0")
 "#;
     on_mysql(&schema, operation).assert_passes("--budget 2").await;
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_stream_consumer_waits_through_a_restore() {
+    let worker = r#"
+import os, psycopg, redis
+queue = redis.from_url(os.environ["REDIS_URL"])
+db = psycopg.connect(os.environ["DATABASE_URL"], autocommit=True)
+while True:
+    if queue.xreadgroup("workers", os.environ["PORT"], {"jobs": ">"}, count=1, block=2000, noack=True):
+        db.execute("UPDATE counters SET n = n + 1")
+"#;
+    let file = r#"
+        setup = "psql -Xc 'CREATE TABLE counters AS SELECT 0 AS n' && redis-cli -u $REDIS_URL XGROUP CREATE jobs workers 0 MKSTREAM"
+        worker = "python3 worker.py"
+        [operations.bonus]
+        run = "redis-cli -e --no-auth-warning -u $REDIS_URL XADD jobs '*' kind bonus"
+    "#;
+    let project = TempProject::new(&[("locklab.toml", file), ("worker.py", worker)]);
+    project.assert_passes("--budget 2").await;
+}

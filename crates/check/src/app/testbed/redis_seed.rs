@@ -117,7 +117,8 @@ impl RedisSeed {
 
     fn remember(&mut self, dump: &RedisDump) {
         self.restore.clear();
-        self.restore.cmd("FLUSHALL");
+        // In a transaction, so that a consumer in `XREADGROUP` never finds its stream missing.
+        self.restore.atomic().cmd("FLUSHALL");
         for ((database, key), ttl, value) in &dump.0 {
             self.restore.cmd("SELECT").arg(database);
             self.restore.cmd("RESTORE").arg(key).arg(ttl).arg(value).arg("REPLACE");
