@@ -98,3 +98,19 @@ while True:
     let project = TempProject::new(&[("locklab.toml", file), ("worker.py", worker)]);
     project.assert_passes("--budget 2").await;
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn large_redis_values_pass_through() {
+    let script = r#"
+import os, psycopg, redis
+cache = redis.from_url(os.environ["REDIS_URL"])
+cache.set("catalog", "a" * (3 << 20))
+assert cache.eval("return #ARGV[1]", 0, "a" * (65 << 20)) == 65 << 20
+psycopg.connect(os.environ["DATABASE_URL"], autocommit=True).execute("UPDATE counters SET n = n + 1")
+"#;
+    let file = format!("{COUNTER}[operations.a]\nrun = 'python3 a.py'");
+    TempProject::new(&[("locklab.toml", &file), ("a.py", script)])
+        .assert_passes("--budget 1")
+        .await;
+}

@@ -8,7 +8,7 @@ use tokio::{
 
 use crate::{
     app::{
-        proxy::{gate::REJECTION, session::Session, socket::MESSAGE_MAX},
+        proxy::{gate::REJECTION, session::Session},
         run::step::{SessionId, Tampering},
         statement::{parsed::Statement, reply::Reply},
     },
@@ -20,6 +20,8 @@ use crate::{
 };
 
 const EMPTY_FETCH: &[u8] = b"BLPOP locklab:no-job 0.01\r\n";
+/// Redis's own limit for a string, and room for the rest of its command.
+const FRAME_MAX: usize = 513 << 20;
 
 pub(super) async fn relay(
     client: TcpStream,
@@ -27,7 +29,7 @@ pub(super) async fn relay(
     session: &mut Session,
 ) -> Result<(), Closed> {
     session.identify(SessionId::Redis(server.local_addr().map_err(|_| Closed::Disconnected)?));
-    let mut link = Link::new(client, server).with_limit(MESSAGE_MAX);
+    let mut link = Link::new(client, server).with_limit(FRAME_MAX);
     loop {
         let frame = tokio::select! {
             push = link.server.next(resp::reply) => {
