@@ -114,3 +114,28 @@ psycopg.connect(os.environ["DATABASE_URL"], autocommit=True).execute("UPDATE cou
         .assert_passes("--budget 1")
         .await;
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_ids_of_a_table_that_is_created_on_first_use_are_generated_values() {
+    let script = r#"psql -Xq -v ON_ERROR_STOP=1 -c BEGIN -c 'SELECT pg_advisory_xact_lock(1)' \
+          -c 'CREATE TABLE IF NOT EXISTS log (id serial PRIMARY KEY, buyer int)' \
+          -c "INSERT INTO log (buyer) VALUES ($BUYER)" -c COMMIT >/dev/null 2>&1
+        [ "$(psql -XAtc 'UPDATE counters SET n = 1 WHERE n = 0')" = 'UPDATE 1' ]"#;
+    let file = format!("{COUNTER}[operations.a]\nrun = 'sh a.sh'");
+    TempProject::new(&[("locklab.toml", &file), ("a.sh", script)])
+        .assert_passes("--budget 5")
+        .await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn mysql_may_create_a_table_on_first_use_too() {
+    let operation = r#"
+sql("CREATE TABLE IF NOT EXISTS log (id int AUTO_INCREMENT PRIMARY KEY, buyer int)")
+sql(f"INSERT INTO log (buyer) VALUES ({BUYER})")
+sql("UPDATE counters SET n = 1 WHERE n = 0")
+raise SystemExit(cursor.rowcount != 1)
+"#;
+    on_mysql("CREATE TABLE counters AS SELECT 0 AS n", operation).assert_passes("--budget 4").await;
+}

@@ -299,6 +299,7 @@ impl<'a, 'b> Actors<'a, 'b> {
                 if stage > Stage::Sent {
                     self.in_flight.retain(|it| *it != index);
                     self.events.push(Event::Answered(index));
+                    self.testbed.follow_new_tables(index).await?;
                     break;
                 }
                 // A worker that waits for a job holds nothing that another actor could need.

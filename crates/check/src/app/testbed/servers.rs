@@ -18,7 +18,10 @@ use tokio::{
 use crate::{
     app::{
         proxy::{self, Protocol, gate::Gate},
-        run::{ids::Slot, step::SessionId},
+        run::{
+            ids::Slot,
+            step::{SessionId, Step, StepIndex},
+        },
         statement::catalog::Catalog,
         testbed::{
             app_startup,
@@ -68,6 +71,8 @@ pub(crate) struct Testbed<'a> {
     is_used: bool,
     setup_addresses: Option<Addresses>,
     sequence_targets: Vec<SequenceTargets>,
+    /// Whether two actors have inserted rows into tables that the seed lacks.
+    shares_new_table: bool,
     proxies: JoinSet<()>,
     server: Option<Server>,
     redis_server: Option<Embedded>,
@@ -143,6 +148,7 @@ impl<'a> Testbed<'a> {
             is_used: false,
             setup_addresses: None,
             sequence_targets: Vec::new(),
+            shares_new_table: false,
             proxies: JoinSet::new(),
             server: None,
             redis_server,
@@ -360,7 +366,7 @@ impl<'a> Testbed<'a> {
             self.open().await?;
         }
         for (store, targets) in self.stores.iter_mut().zip(mem::take(&mut self.sequence_targets)) {
-            store.advance_sequences(&targets).await?;
+            store.advance_sequences(targets).await?;
         }
         self.gate().begin_run();
         Ok(())
@@ -379,7 +385,32 @@ impl<'a> Testbed<'a> {
     pub(crate) async fn spread_sequences(&mut self) -> Measured<()> {
         self.sequence_targets.clear();
         for store in &mut self.stores {
-            self.sequence_targets.push(store.sequence_targets().await?);
+            self.sequence_targets.push(store.sequence_targets(self.shares_new_table).await?);
+        }
+        Ok(())
+    }
+
+    /// Follows a step that the server has answered, and whose client still waits.
+    ///
+    /// A table that the application creates on first use would have the same ids in every run, and
+    /// they would be compared as constants. So its sequence continues like any other. That of a
+    /// migration does not: only one actor fills such a table, and may rely on its ids.
+    pub(crate) async fn follow_new_tables(&mut self, index: StepIndex) -> Measured<()> {
+        if self.has_undo_log {
+            return Ok(());
+        }
+        let is_definition = {
+            let steps = &self.commands.gate.borrow().steps;
+            let fills_new_table = |step: &Step| {
+                step.statement.is_insert() && step.statement.target.is_none() && step.has_effect()
+            };
+            let step = &steps[index];
+            self.shares_new_table |= fills_new_table(step)
+                && steps.iter().any(|other| other.slot != step.slot && fills_new_table(other));
+            step.statement.facts.is_definition
+        };
+        for store in self.stores.iter_mut().filter(|_| is_definition) {
+            store.advance_new_sequences().await?;
         }
         Ok(())
     }

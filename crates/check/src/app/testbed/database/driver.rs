@@ -6,6 +6,7 @@ use async_trait::async_trait;
 
 use super::{
     connection::Connection,
+    sequences::Positions,
     table::{LogEntry, Row, Table},
 };
 use crate::engine::inconclusive::Measured;
@@ -62,6 +63,10 @@ pub(super) trait Database {
 
     /// The statement that moves a sequence forward, unless its column is too small for that.
     fn advance_sequence(&self, tables: &[Arc<Table>], name: &str, position: i64) -> Option<String>;
+
+    /// The statements that make the server advance these sequences as soon as they are created.
+    /// `None` if a new one is visible to Locklab before any statement can use it.
+    fn advance_on_creation(&self, positions: &Positions) -> Option<String>;
 
     /// The statements that create a unique index, and drop it.
     fn unique_index(&self, table: &Table, columns: &[&str]) -> [String; 2];

@@ -14,6 +14,7 @@ use super::{
     connection::Connection,
     driver::{Database, Queries, transaction},
     login::Login,
+    sequences::Positions,
     table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
 };
 use crate::{app::statement::dialect::Dialect, engine::inconclusive::Measured};
@@ -207,6 +208,10 @@ impl Database for Mysql {
         let is_wide = |it: &Column| it.is_key && ["int", "bigint"].contains(&it.data_type.as_str());
         let statement = format!("ALTER TABLE {name} AUTO_INCREMENT = {position}");
         table.columns.iter().any(is_wide).then_some(statement)
+    }
+
+    fn advance_on_creation(&self, _: &Positions) -> Option<String> {
+        None
     }
 
     fn unique_index(&self, table: &Table, columns: &[&str]) -> [String; 2] {

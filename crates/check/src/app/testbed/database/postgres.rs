@@ -13,6 +13,7 @@ use super::{
     connection::Connection,
     driver::{Database, Queries, transaction},
     login::Login,
+    sequences::Positions,
     table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
 };
 use crate::{app::statement::dialect::Dialect, engine::inconclusive::Measured};
@@ -292,6 +293,25 @@ impl Database for Postgres {
 
     fn advance_sequence(&self, _: &[Arc<Table>], name: &str, position: i64) -> Option<String> {
         Some(format!("SELECT setval({}, {position})", quote(name)))
+    }
+
+    fn advance_on_creation(&self, positions: &Positions) -> Option<String> {
+        let rows =
+            positions.iter().map(|(name, position)| format!("({}, {position})", quote(name)));
+        let body = format!(
+            "BEGIN PERFORM setval(objid::regclass, target) FROM pg_event_trigger_ddl_commands() \
+             JOIN (VALUES {}) AS targets (name, target) ON object_identity = name \
+             WHERE command_tag = 'CREATE SEQUENCE'; END",
+            rows.collect::<Vec<_>>().join(", ")
+        );
+        Some(format!(
+            "CREATE SCHEMA IF NOT EXISTS locklab_undo; \
+             CREATE FUNCTION locklab_undo.advance() RETURNS event_trigger LANGUAGE plpgsql \
+             SECURITY DEFINER AS {}; \
+             CREATE EVENT TRIGGER locklab_undo ON ddl_command_end \
+             EXECUTE FUNCTION locklab_undo.advance()",
+            quote(&body)
+        ))
     }
 
     fn unique_index(&self, table: &Table, columns: &[&str]) -> [String; 2] {

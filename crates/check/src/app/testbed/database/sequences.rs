@@ -10,10 +10,11 @@ const GAP: i64 = 100;
 
 pub(super) type Positions = BTreeMap<String, i64>;
 
-/// Where the sequences that have moved since `seed` should continue.
-pub(super) fn spread(seed: &Positions, now: &Positions) -> Positions {
-    let has_moved =
-        |(name, position): &(&String, &i64)| seed.get(*name).is_some_and(|it| it < position);
+/// Where the sequences that have moved since `seed` should continue, perhaps with the new ones.
+pub(super) fn spread(seed: &Positions, now: &Positions, includes_new: bool) -> Positions {
+    let has_moved = |(name, position): &(&String, &i64)| {
+        seed.get(*name).map_or(includes_new, |it| it < position)
+    };
     let mut moved: Vec<(&String, &i64)> = now.iter().filter(has_moved).collect();
     moved.sort_by_key(|(_, position)| **position);
     let mut floor = i64::MIN;
@@ -37,7 +38,7 @@ mod tests {
         let seed = positions(&[("items", 0), ("orders", 0), ("unused", 3), ("users", 9_000)]);
         let now = positions(&[("items", 2), ("orders", 2), ("unused", 3), ("users", 9_001)]);
         let expected: Positions = positions(&[("items", 2), ("orders", 102), ("users", 9_001)]);
-        assert_eq!(spread(&seed, &now), expected);
-        assert_eq!(spread(&seed, &expected), expected);
+        assert_eq!(spread(&seed, &now, false), expected);
+        assert_eq!(spread(&seed, &expected, false), expected);
     }
 }

@@ -35,6 +35,8 @@ pub(crate) struct Store {
     /// The seed, if there is no undo log.
     contents: Option<Contents>,
     sequences: Positions,
+    /// Where the sequences that the run has yet to create should begin.
+    awaited: Positions,
 }
 
 /// Where the sequences of a database should continue.
@@ -55,6 +57,7 @@ impl Store {
             schema: Vec::new(),
             contents: None,
             sequences: Positions::new(),
+            awaited: Positions::new(),
         };
         Ok(match dialect {
             Dialect::Postgres => {
@@ -265,23 +268,52 @@ impl Store {
     }
 
     /// Positions for the sequences that runs have used, which keep their values apart.
-    pub(crate) async fn sequence_targets(&mut self) -> Measured<SequenceTargets> {
+    pub(crate) async fn sequence_targets(
+        &mut self,
+        includes_new: bool,
+    ) -> Measured<SequenceTargets> {
         let now = self.read_sequences().await?;
-        Ok(SequenceTargets(sequences::spread(&self.sequences, &now)))
+        Ok(SequenceTargets(sequences::spread(&self.sequences, &now, includes_new)))
     }
 
-    pub(crate) async fn advance_sequences(&mut self, targets: &SequenceTargets) -> Measured<()> {
-        if targets.0.is_empty() {
-            return Ok(());
+    pub(crate) async fn advance_sequences(&mut self, targets: SequenceTargets) -> Measured<()> {
+        self.awaited = self.advance(&self.tables.clone(), targets.0).await?;
+        if !self.awaited.is_empty()
+            && let Some(sql) = self.database.advance_on_creation(&self.awaited)
+        {
+            // It needs a superuser. Without one, these ids are compared as they are.
+            self.database.connection().query(&sql).await.ok();
+            self.awaited.clear();
         }
-        let now = self.read_sequences().await?;
-        for (name, target) in targets.0.iter().filter(|(name, it)| now.get(*name) < Some(it)) {
-            if let Some(sql) = self.database.advance_sequence(&self.tables, name, *target) {
+        Ok(())
+    }
+
+    /// Advances the sequences that the run has just created.
+    pub(crate) async fn advance_new_sequences(&mut self) -> Measured<()> {
+        if !self.awaited.is_empty() {
+            let tables = self.list_tables().await?;
+            self.awaited = self.advance(&tables, self.awaited.clone()).await?;
+        }
+        Ok(())
+    }
+
+    /// Returns the targets whose sequences do not exist.
+    async fn advance(
+        &mut self,
+        tables: &[Arc<Table>],
+        mut targets: Positions,
+    ) -> Measured<Positions> {
+        if targets.is_empty() {
+            return Ok(targets);
+        }
+        for (name, position) in self.read_sequences().await? {
+            let Some(target) = targets.remove(&name).filter(|it| position < *it) else { continue };
+            if let Some(sql) = self.database.advance_sequence(tables, &name, target) {
                 // If an open transaction prevents it, ids are only compared less sharply.
                 self.database.connection().query(&sql).await.ok();
             }
         }
-        Ok(())
+        Ok(targets)
     }
 
     /// The statements that create a unique index and drop it, if this database has the columns.
