@@ -9,6 +9,7 @@ mod fixes;
 #[cfg(target_os = "linux")]
 mod isolation;
 mod project_file;
+mod requests;
 mod safety;
 mod search;
 mod symptoms;

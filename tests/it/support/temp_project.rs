@@ -27,6 +27,10 @@ impl TempProject {
         self.0.path()
     }
 
+    pub fn read(&self, name: &str) -> String {
+        fs::read_to_string(self.path().join(name)).unwrap()
+    }
+
     pub fn shell(&self, script: &str) -> Command {
         let mut command = shell(script);
         command.current_dir(self.path());

@@ -6,6 +6,8 @@ pub(crate) mod example;
 pub(crate) mod ignored_data;
 pub(crate) mod init;
 pub(crate) mod operation;
+mod request_body;
+pub(crate) mod request_template;
 pub(crate) mod server_url;
 pub(crate) mod settings;
 pub(crate) mod text_file;

@@ -2,11 +2,9 @@
 
 use std::ffi::OsString;
 
-use hyper::Method;
 use serde::Deserialize;
-use serde_json::Value;
 
-use crate::engine::flags::shell_words;
+use crate::{app::project::request_template::RequestTemplate, engine::flags::shell_words};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Operation {
@@ -55,16 +53,6 @@ pub(crate) enum Action {
     Program(Vec<OsString>),
     Script(OsString),
     Request(RequestTemplate),
-}
-
-/// Its texts may contain `$BUYER` and `$TOKEN`.
-#[derive(Debug, Clone)]
-pub(crate) struct RequestTemplate {
-    pub method: Method,
-    pub path: String,
-    pub headers: Vec<(String, String)>,
-    pub json: Option<Value>,
-    pub form: Vec<(String, String)>,
 }
 
 impl Action {

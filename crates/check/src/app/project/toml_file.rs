@@ -1,23 +1,29 @@
 //! Reads `locklab.toml`.
 
-use std::{collections::BTreeMap, fmt::Display, num::NonZeroU16, ops::Range, str::FromStr};
+use std::{
+    collections::BTreeMap, fmt::Display, net::SocketAddr, num::NonZeroU16, ops::Range, str::FromStr,
+};
 
 use hyper::{
     Method,
     header::{HeaderName, HeaderValue},
 };
-use serde::{Deserialize, Deserializer, de};
-use serde_json::Value;
-use toml::Spanned;
+use serde::{
+    Deserialize, Deserializer,
+    de::{self, IgnoredAny},
+};
+use toml::{Spanned, de::DeTable, de::DeValue};
 
 use crate::app::{
     judge::verdict::Verdict,
     project::{
         cli_flags::JOBS_MAX,
-        operation::{Action, Operation, RequestTemplate, SuccessRule},
+        operation::{Action, Operation, SuccessRule},
+        request_body,
+        request_template::{Body, Placeholders, RequestTemplate},
         toml_text,
     },
-    proxy::stub::StubReply,
+    proxy::stub::{StubReply, has_partial_wildcard},
     statement::dialect::Dialect,
 };
 
@@ -49,8 +55,9 @@ struct OperationTable {
     run: Option<String>,
     request: Option<Spanned<String>>,
     headers: BTreeMap<Spanned<String>, String>,
-    json: Option<Value>,
-    form: BTreeMap<String, Value>,
+    /// These two are read from the syntax tree, which has their order and their digits.
+    json: Option<IgnoredAny>,
+    form: Option<IgnoredAny>,
     prepare: Option<String>,
     idempotent: bool,
     success: Option<Spanned<SuccessRule>>,
@@ -88,6 +95,8 @@ pub(super) fn read() -> Result<(ProjectFile, Vec<Operation>), String> {
 fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
     let locate = |Mistake(span, cause)| toml_text::locate(NAME, text, span.start, &cause);
     let mut file: ProjectFile = toml_text::parse(NAME, text)?;
+    let tree =
+        DeValue::Table(DeTable::parse(text).map_err(|error| error.to_string())?.into_inner());
     let mut tables: Vec<_> = std::mem::take(&mut file.operations).into_iter().collect();
     tables.sort_by_key(|(name, _)| name.span().start);
     if tables.is_empty() {
@@ -96,11 +105,29 @@ fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
              or `run`"
         ));
     }
-    let operations = tables.into_iter().map(|(name, table)| operation(name, table).map_err(locate));
+    let operations = tables.into_iter().map(|(name, table)| {
+        let body = body(&tree, name.get_ref()).map_err(locate)?;
+        operation(name, table, body).map_err(locate)
+    });
     Ok((file, operations.collect::<Result<_, _>>()?))
 }
 
-fn operation(name: Spanned<String>, table: OperationTable) -> Result<Operation, Mistake> {
+fn body(tree: &DeValue<'_>, operation: &str) -> Result<Option<Body>, Mistake> {
+    let key = |name: &str| tree.get("operations")?.get_ref().get(operation)?.get_ref().get(name);
+    let body = match (key("json"), key("form")) {
+        (Some(json), None) => request_body::json(json).map(Some),
+        (None, Some(form)) => request_body::form(form),
+        (Some(_), Some(form)) => Err((form, "a request has either `json` or `form`".to_owned())),
+        (None, None) => Ok(None),
+    };
+    body.map_err(|(node, cause)| Mistake(node.span(), cause))
+}
+
+fn operation(
+    name: Spanned<String>,
+    table: OperationTable,
+    body: Option<Body>,
+) -> Result<Operation, Mistake> {
     let mistake = |cause: &str| Err(Mistake(name.span(), cause.to_owned()));
     let is_plain = |it: char| it.is_alphanumeric() || "-_".contains(it);
     if name.get_ref().is_empty() || !name.get_ref().chars().all(is_plain) {
@@ -108,24 +135,11 @@ fn operation(name: Spanned<String>, table: OperationTable) -> Result<Operation, 
     }
     let OperationTable { run, request, headers, json, form, prepare, idempotent, success } = table;
     let action = match (run, request) {
-        (Some(_), None) if !headers.is_empty() || json.is_some() || !form.is_empty() => {
+        (Some(_), None) if !headers.is_empty() || json.is_some() || form.is_some() => {
             return mistake("`headers`, `json` and `form` need `request`, and not `run`");
         }
-        (None, Some(_)) if json.is_some() && !form.is_empty() => {
-            return mistake("a request has either `json` or `form`");
-        }
         (Some(script), None) => Action::Script(script.into()),
-        (None, Some(line)) => {
-            let (method, path) = request_line(&line)?;
-            let text = |it: Value| it.as_str().map_or_else(|| it.to_string(), str::to_owned);
-            Action::Request(RequestTemplate {
-                method,
-                path,
-                headers: headers.into_iter().map(header).collect::<Result<_, _>>()?,
-                json,
-                form: form.into_iter().map(|(name, value)| (name, text(value))).collect(),
-            })
-        }
+        (None, Some(line)) => Action::Request(request_template(&line, headers, body)?),
         _ => {
             return mistake(
                 "an operation needs exactly one of the keys `request`, such as \"POST /orders\", \
@@ -151,6 +165,8 @@ fn success_rule(rule: Spanned<SuccessRule>) -> Result<SuccessRule, Mistake> {
         "the `status` of a success is a number from 200 to 499"
     } else if location.as_ref().is_some_and(|path| !path.starts_with('/')) {
         "the `location` of a success is a path without a host, such as \"/orders/*\""
+    } else if location.as_ref().is_some_and(|path| has_partial_wildcard(path)) {
+        "in the `location` of a success, * stands for a whole segment, as in \"/orders/*\""
     } else {
         return Ok(rule.into_inner());
     };
@@ -169,12 +185,53 @@ fn request_line(line: &Spanned<String>) -> Result<(Method, String), Mistake> {
     Err(Mistake(line.span(), cause.to_owned()))
 }
 
-fn header((name, value): (Spanned<String>, String)) -> Result<(String, String), Mistake> {
-    if name.get_ref().parse::<HeaderName>().is_err() || HeaderValue::from_str(&value).is_err() {
-        let cause = "a header's name cannot have spaces or colons, nor its value line breaks";
-        return Err(Mistake(name.span(), cause.to_owned()));
+fn request_template(
+    line: &Spanned<String>,
+    headers: BTreeMap<Spanned<String>, String>,
+    body: Option<Body>,
+) -> Result<RequestTemplate, Mistake> {
+    let (method, path) = request_line(line)?;
+    let mistake = |cause: String| Err(Mistake(line.span(), cause));
+    if path.contains('#') {
+        return mistake("a client never sends what follows a #. Omit it, or write %23".to_owned());
     }
-    Ok((name.into_inner(), value))
+    let mut headers: Vec<_> = headers.into_iter().collect();
+    headers.sort_by_key(|(name, _)| name.span().start);
+    let headers = headers.into_iter().map(|(name, value)| header(name, value, body.as_ref()));
+    let headers = headers.collect::<Result<_, _>>()?;
+    let template = RequestTemplate { method, path, headers, body };
+    match template.build(Placeholders::SAMPLE, SocketAddr::from(([127, 0, 0, 1], 80))) {
+        Ok(_) => Ok(template),
+        Err(error) => mistake(format!("this request cannot be sent: {error}. Check its path")),
+    }
+}
+
+fn header(
+    name: Spanned<String>,
+    value: String,
+    body: Option<&Body>,
+) -> Result<(String, String), Mistake> {
+    // The length may depend on the token.
+    let fits = |token| {
+        let length = body.map_or(0, |body| body.text(Placeholders { buyer: 1, token }).len());
+        value.trim() == length.to_string()
+    };
+    let cause = match name.get_ref().to_lowercase().as_str() {
+        name if name.parse::<HeaderName>().is_err() || HeaderValue::from_str(&value).is_err() => {
+            "a header's name cannot have spaces or colons, nor its value line breaks"
+        }
+        "content-length" if !(fits("") && fits("1")) => {
+            "this is not the length of the body. Omit the header: Locklab computes it"
+        }
+        "content-encoding" if !value.eq_ignore_ascii_case("identity") => {
+            "Locklab does not compress a body. Omit the header, or send the request with `run`"
+        }
+        "upgrade" => {
+            "a `request` cannot switch protocols. Use `run` with a client for that protocol"
+        }
+        _ => return Ok((name.into_inner(), value)),
+    };
+    Err(Mistake(name.span(), cause.to_owned()))
 }
 
 #[cfg(test)]
@@ -200,6 +257,55 @@ mod tests {
                 .unwrap_err()
                 .contains("line 2: the text is not UTF-8")
         );
+    }
+
+    #[test]
+    fn a_body_is_sent_as_it_is_written() {
+        for (key, expected) in [
+            (
+                "json = { z = 2027-01-02, a = [19.90, 1_000, 0x10], 'k$BUYER' = '$TOKEN' }",
+                r#"{"z":"2027-01-02","a":[19.90,1000,16],"k2":"a\"b"}"#,
+            ),
+            (
+                r#"json = '{"id": $BUYER, "t": "$TOKEN", "n": null}'"#,
+                r#"{"id": 2, "t": "a\"b", "n": null}"#,
+            ),
+            ("json = 'text'", r#""text""#),
+            (
+                "form = { z = 2027-01-02, ids = [1, 2], 'a[]' = [3] }",
+                "z=2027-01-02&ids=1&ids=2&a[]=3",
+            ),
+            (
+                "form.order = { qty = '$BUYER', ids = [1], lines = [{ n = true }] }",
+                "order[qty]=2&order[ids][]=1&order[lines][0][n]=true",
+            ),
+        ] {
+            let (_, operations) =
+                parse(&format!("[operations.a]\nrequest = 'POST /'\n{key}")).unwrap();
+            let Action::Request(request) = &operations[0].action else { panic!("{key}") };
+            let text =
+                request.body.as_ref().unwrap().text(Placeholders { buyer: 2, token: "a\"b" });
+            assert_eq!(text.replace("%5B", "[").replace("%5D", "]"), expected);
+        }
+    }
+
+    #[test]
+    fn what_cannot_be_sent_or_matched_is_refused_with_its_line() {
+        for (key, expected) in [
+            ("json = '{id: 1}'", "not valid JSON"),
+            ("json = { a = [nan] }", "cannot have this number"),
+            ("form = { ids = [] }", "an empty list"),
+            ("form = 'a=1'", "`form` is a table"),
+            ("headers.Content-Length = '5'", "not the length of the body"),
+            ("headers.Content-Encoding = 'gzip'", "does not compress"),
+            ("headers.Upgrade = 'websocket'", "cannot switch protocols"),
+            ("success.location = '/orders/no-*'", "a whole segment"),
+        ] {
+            let error = parse(&format!("[operations.a]\nrequest = 'POST /'\n{key}")).err().unwrap();
+            assert!(error.contains("line 3: ") && error.contains(expected), "{error}");
+        }
+        let error = parse("[operations.a]\nrequest = 'GET /a#b'").err().unwrap();
+        assert!(error.contains("line 2: a client never sends"), "{error}");
     }
 
     #[test]

@@ -69,6 +69,11 @@ impl FromStr for StubReply {
     }
 }
 
+/// Whether a pattern has a `*` beside other text, where it would match only itself.
+pub(crate) fn has_partial_wildcard(pattern: &str) -> bool {
+    pattern.split(['/', '?', '&', '=']).any(|part| part.contains('*') && part != "*")
+}
+
 impl StubReply {
     fn matches(&self, method: &Method, path: &str) -> bool {
         let [own, other] = [&self.path, path].map(|it| it.split('/'));

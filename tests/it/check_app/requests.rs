@@ -1,0 +1,42 @@
+//! What the application receives from an operation, and from the stub.
+
+use crate::support::temp_project::{COUNTER, TempProject};
+
+/// It sets cookies at `/auth/login`, and writes any other request to the file `received`.
+const APP: &str = r#"
+import os, subprocess
+from http.server import BaseHTTPRequestHandler, HTTPServer
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        body = self.rfile.read(int(self.headers.get("Content-Length", 0))).decode()
+        self.send_response(200)
+        if self.path == "/auth/login":
+            for cookie in ["session=abc; Path=/; Secure", "locale=en; Path=/", "step=1",
+                           "old=1; Path=/", "old=; Path=/; Max-Age=0"]:
+                self.send_header("Set-Cookie", cookie)
+        else:
+            with open("received", "w") as file:
+                file.write(f"{self.path} {self.headers['Cookie']} {body}")
+            subprocess.run(["psql", "-Xqc", "UPDATE counters SET n = n + 1"])
+        self.end_headers()
+
+HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
+"#;
+
+async fn received(operation: &str) -> String {
+    let file = format!("{COUNTER}serve = 'python3 app.py'\n[operations.a]\n{operation}");
+    let project = TempProject::new(&[("locklab.toml", &file), ("app.py", APP)]);
+    project.assert_passes("--budget 1").await;
+    project.read("received")
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_request_arrives_as_it_was_written() {
+    let operation = "request = 'POST /é?q=<1>'\njson = { to = 2027-01-02, from = 1.50 }";
+    assert_eq!(
+        received(operation).await,
+        r#"/%C3%A9?q=%3C1%3E None {"to":"2027-01-02","from":1.50}"#
+    );
+}
