@@ -40,3 +40,11 @@ async fn a_request_arrives_as_it_was_written() {
         r#"/%C3%A9?q=%3C1%3E None {"to":"2027-01-02","from":1.50}"#
     );
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_operations_own_cookie_joins_those_of_prepare() {
+    let operation = "prepare = 'curl -fsS -X POST $APP_URL/auth/login'\nrequest = 'POST /buy'\n\
+        headers = { Cookie = 'locale=de' }";
+    assert_eq!(received(operation).await, "/buy session=abc; locale=de ");
+}

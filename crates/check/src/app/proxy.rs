@@ -1,6 +1,7 @@
 //! The proxies between the user's programs and the test servers, and the stand-ins for outside
 //! services. Each protocol has its own file.
 
+mod cookie_jar;
 pub mod fuzzing;
 pub(crate) mod gate;
 pub(crate) mod http;

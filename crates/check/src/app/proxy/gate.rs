@@ -11,7 +11,7 @@ use enum_map::EnumMap;
 use tokio::{sync::watch, time::Duration};
 
 use crate::app::{
-    proxy::idle_log::IdleLog,
+    proxy::{cookie_jar::CookieJar, idle_log::IdleLog},
     run::{
         exchange::{Call, Exchange},
         ids::Slot,
@@ -27,7 +27,6 @@ use crate::app::{
 
 /// The most statements of one run.
 const STEPS_MAX: usize = 10_000;
-const COOKIES_MAX: usize = 100;
 /// Identifies Locklab's own error in a stack trace.
 pub(crate) const REJECTION: &str = "locklab_source_probe";
 
@@ -61,8 +60,7 @@ pub(crate) struct Client {
     pub is_preparing: bool,
     /// Whether its application also consumes the workers' queue.
     pub has_consumer: bool,
-    /// The cookies that the application set during `prepare`.
-    pub cookies: BTreeMap<String, String>,
+    pub(super) cookies: CookieJar,
 }
 
 /// The arguments of a blocking fetch. Workers may shuffle them.
@@ -332,7 +330,7 @@ impl Gate {
         self.update(|traffic| {
             traffic.exchanges.clear();
             traffic.calls.clear();
-            traffic.clients.values_mut().for_each(|client| client.cookies.clear());
+            traffic.clients.values_mut().for_each(|client| client.cookies = CookieJar::default());
         });
     }
 
@@ -500,12 +498,13 @@ impl Gate {
         });
     }
 
-    /// Only the cookies that `prepare` gets are kept.
-    pub(super) fn keep_cookies(&self, slot: Slot, cookies: impl Iterator<Item = (String, String)>) {
+    /// Only `prepare` can fill an empty jar, so that a command without one behaves as it does
+    /// without the relay.
+    pub(super) fn update_cookies(&self, slot: Slot, update: impl FnOnce(&mut CookieJar)) {
         self.update_silently(|traffic| {
             let client = &mut traffic.clients[slot];
-            if client.is_preparing && client.cookies.len() < COOKIES_MAX {
-                client.cookies.extend(cookies);
+            if client.is_preparing || !client.cookies.is_empty() {
+                update(&mut client.cookies);
             }
         });
     }

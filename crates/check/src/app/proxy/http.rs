@@ -16,6 +16,7 @@ use tokio::net::TcpStream;
 
 use crate::{
     app::{
+        judge::comparison::clock,
         proxy::{gate::Gate, session::Session},
         run::{
             exchange::{BODY_MAX, Exchange},
@@ -67,13 +68,12 @@ pub(crate) async fn send<B>(
 where
     B: Body<Data = Bytes, Error: Into<Box<dyn Error + Send + Sync>>> + Send + 'static,
 {
+    let path = request.uri().path().to_owned();
     let headers = request.headers_mut();
     // A compressed reply could not be compared.
     headers.remove(header::ACCEPT_ENCODING);
     headers.remove(header::EXPECT);
-    if let Some(cookies) = cookie_header(&gate, slot) {
-        headers.entry(header::COOKIE).or_insert(cookies);
-    }
+    add_cookies(&gate, slot, &path, headers);
     let line = shorten(&format!("{} {}", request.method(), request.uri()), 200);
     let ticket = gate.begin_exchange(Exchange {
         slot,
@@ -102,7 +102,11 @@ where
             location.map(|value| String::from_utf8_lossy(value.as_bytes()).into_owned());
         exchange.status = Some(response.status().as_u16());
     });
-    gate.keep_cookies(slot, new_cookies(response.headers()));
+    gate.update_cookies(slot, |jar| {
+        for cookie in texts(response.headers(), header::SET_COOKIE) {
+            jar.store(cookie, &path, clock::unix_now());
+        }
+    });
     let keep = move |frame: Frame<Bytes>| {
         let data = frame.data_ref().map_or(&[][..], |it| it);
         gate.update_exchange(ticket, |Exchange { body, .. }| {
@@ -113,15 +117,14 @@ where
     Ok(response.map(|body| body.map_frame(keep)))
 }
 
-fn cookie_header(gate: &Gate, slot: Slot) -> Option<HeaderValue> {
-    let traffic = gate.borrow();
-    let cookies = traffic.clients[slot].cookies.iter().map(|(name, it)| format!("{name}={it}"));
-    let text = cookies.collect::<Vec<_>>().join("; ");
-    HeaderValue::from_str(&text).ok().filter(|it| !it.is_empty())
+fn add_cookies(gate: &Gate, slot: Slot, path: &str, headers: &mut HeaderMap) {
+    let own = texts(headers, header::COOKIE).collect::<Vec<_>>().join("; ");
+    let all = gate.borrow().clients[slot].cookies.header(path, &own, clock::unix_now());
+    if let Some(value) = all.and_then(|all| HeaderValue::from_str(&all).ok()) {
+        headers.insert(header::COOKIE, value);
+    }
 }
 
-fn new_cookies(headers: &HeaderMap) -> impl Iterator<Item = (String, String)> {
-    let values = headers.get_all(header::SET_COOKIE).iter().filter_map(|it| it.to_str().ok());
-    let cookies = values.filter_map(|it| it.split(';').next()?.split_once('='));
-    cookies.map(|(name, value)| (name.trim().to_owned(), value.to_owned()))
+fn texts(headers: &HeaderMap, name: HeaderName) -> impl Iterator<Item = &str> {
+    headers.get_all(name).into_iter().filter_map(|value| str::from_utf8(value.as_bytes()).ok())
 }

@@ -657,7 +657,7 @@ impl<'a> Run<'a> {
         };
         observed.peak = if is_parked { 0 } else { most(self.windows(0.99)) };
         observed.admitted = match self.has_delayed_calls() {
-            true => most(self.windows(0.5) / self.rate.calls.into()).max(1),
+            true => most(self.windows(0.5) / u32::from(self.rate.calls)).max(1),
             false => admitted.count(),
         };
         let excesses = bursts.iter().filter(|it| it.admitted > it.allowed);
