@@ -111,6 +111,7 @@ install-examples:
 	@scripts/pypi aioredlock aioredlock==0.7.3
 	@scripts/pypi dramatiq dramatiq==2.2.1
 	@scripts/pypi huey huey==3.5.5
+	@scripts/pypi websockets websockets==17.4
 	@scripts/pypi tooz tooz==9.2.0
 	@scripts/pypi schemathesis schemathesis==4.32.5
 	@ruby -e 'gem "sidekiq"' 2>/dev/null || scripts/need - ruby-sidekiq

@@ -48,3 +48,32 @@ async fn an_operations_own_cookie_joins_those_of_prepare() {
         headers = { Cookie = 'locale=de' }";
     assert_eq!(received(operation).await, "/buy session=abc; locale=de ");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_websocket_passes_the_relay() {
+    let app = r#"
+import os, subprocess
+from websockets.sync.server import serve
+
+def handle(socket):
+    socket.recv()
+    subprocess.run(["psql", "-Xqc", "UPDATE counters SET n = n + 1"])
+    socket.send("ok")
+
+serve(handle, "127.0.0.1", int(os.environ["PORT"])).serve_forever()
+"#;
+    let client = r#"
+import os
+from websockets.sync.client import connect
+with connect(os.environ["APP_URL"].replace("http", "ws"), proxy=None) as socket:
+    socket.send("bid")
+    assert socket.recv() == "ok"
+"#;
+    let file = format!(
+        "{COUNTER}serve = 'python3 app.py 2>/dev/null'\n\
+         [operations.bid]\nprepare = 'echo token'\nrun = 'python3 bid.py'"
+    );
+    let project = TempProject::new(&[("locklab.toml", &file), ("app.py", app), ("bid.py", client)]);
+    project.assert_passes("--budget 1").await;
+}

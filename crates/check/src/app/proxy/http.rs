@@ -4,15 +4,16 @@ use std::{error::Error, io, net::SocketAddr};
 
 use http_body_util::BodyExt;
 use hyper::{
-    HeaderMap, Request, Response,
+    HeaderMap, Request, Response, StatusCode,
     body::{Body, Bytes, Frame},
     client, header,
     header::{HeaderName, HeaderValue},
     server,
     service::service_fn,
+    upgrade::{self, OnUpgrade},
 };
 use hyper_util::rt::TokioIo;
-use tokio::net::TcpStream;
+use tokio::{io::copy_bidirectional, net::TcpStream};
 
 use crate::{
     app::{
@@ -39,14 +40,25 @@ pub(super) async fn relay(
         for name in [header::HOST, header::ORIGIN, header::REFERER] {
             replace_address(request.headers_mut(), name, own, app);
         }
+        let client_side = upgrade::on(&mut request);
         let mut response = send(session.gate.clone(), slot, app, request).await?;
+        if response.status() == StatusCode::SWITCHING_PROTOCOLS {
+            tokio::spawn(tunnel(client_side, upgrade::on(&mut response)));
+        }
         replace_address(response.headers_mut(), header::LOCATION, app, own);
         io::Result::Ok(response)
     });
     let mut connection = server::conn::http1::Builder::new();
     connection.preserve_header_case(true).half_close(true);
-    connection.serve_connection(TokioIo::new(client), service).await.ok();
+    connection.serve_connection(TokioIo::new(client), service).with_upgrades().await.ok();
     Ok(())
+}
+
+/// Carries another protocol, such as WebSocket, until both sides have closed.
+async fn tunnel(client: OnUpgrade, app: OnUpgrade) {
+    if let (Ok(client), Ok(app)) = tokio::join!(client, app) {
+        copy_bidirectional(&mut TokioIo::new(client), &mut TokioIo::new(app)).await.ok();
+    }
 }
 
 fn replace_address(headers: &mut HeaderMap, name: HeaderName, old: SocketAddr, new: SocketAddr) {
@@ -73,16 +85,24 @@ where
     // A compressed reply could not be compared.
     headers.remove(header::ACCEPT_ENCODING);
     headers.remove(header::EXPECT);
+    // Nor could a reply over HTTP/2, which Java's client offers with every request.
+    if headers.remove("http2-settings").is_some() {
+        headers.remove(header::UPGRADE);
+        headers.remove(header::CONNECTION);
+    }
+    let is_upgrade = headers.contains_key(header::UPGRADE);
     add_cookies(&gate, slot, &path, headers);
     let line = shorten(&format!("{} {}", request.method(), request.uri()), 200);
-    let ticket = gate.begin_exchange(Exchange {
+    let exchange = Exchange {
         slot,
         request: line,
         status: None,
         location: None,
         is_dropped: false,
         body: Vec::new(),
-    });
+    };
+    // A handshake says nothing about the operation, so its command's output is compared instead.
+    let ticket = if is_upgrade { None } else { gate.begin_exchange(exchange) };
     let response = async {
         let stream = TcpStream::connect(app).await?;
         stream.set_nodelay(true).ok();
@@ -90,7 +110,7 @@ where
         let handshake = builder.preserve_header_case(true).handshake(TokioIo::new(stream)).await;
         let (mut sender, connection) = handshake.map_err(io::Error::other)?;
         // It ends with the response's body.
-        tokio::spawn(connection);
+        tokio::spawn(connection.with_upgrades());
         sender.send_request(request).await.map_err(io::Error::other)
     };
     let response = response
