@@ -77,3 +77,13 @@ with connect(os.environ["APP_URL"].replace("http", "ws"), proxy=None) as socket:
     let project = TempProject::new(&[("locklab.toml", &file), ("app.py", app), ("bid.py", client)]);
     project.assert_passes("--budget 1").await;
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_stub_reply_with_the_matching_query_wins() {
+    let project = TempProject::new(&[]);
+    let flags = r#"--stub-reply 'GET /rates [0]' --stub-reply 'GET /rates?base=usd [1]' \
+        --setup 'curl -sS "$STUB_URL/rates?base=usd" "$STUB_URL/rates?base=eur" >replies; false' -- true"#;
+    let (_, output) = project.check(flags).await;
+    assert_eq!(project.read("replies"), "[1][0]", "{output}");
+}

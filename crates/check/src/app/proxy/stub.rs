@@ -1,15 +1,16 @@
 //! The HTTP server at `STUB_URL`, which stands in for a payment provider or any other service.
 
-use std::{io, str::FromStr};
+use std::{cmp::Reverse, io, str::FromStr};
 
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::{
-    Method, Request, Response,
+    Method, Request, Response, Uri,
     body::{Bytes, Incoming},
     header, server,
     service::service_fn,
 };
 use hyper_util::rt::TokioIo;
+use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value, json};
 use tokio::net::TcpStream;
 
@@ -37,6 +38,8 @@ pub(crate) struct StubReply {
     method: Method,
     /// A segment `*` matches any.
     path: String,
+    /// The parameters that a request must have, among any others. A value `*` matches any.
+    query: Vec<(String, String)>,
     status: u16,
     body: Value,
 }
@@ -59,9 +62,17 @@ impl FromStr for StubReply {
         if !path.starts_with('/') {
             return Err(invalid("the path does not start with a slash"));
         }
+        if path.contains('#') {
+            return Err(invalid("a client never sends what follows a #"));
+        }
+        if has_partial_wildcard(path) {
+            return Err(invalid("a * stands for a whole segment or value"));
+        }
+        let (path, query) = path.split_once('?').unwrap_or((path, ""));
         Ok(Self {
             method: method.to_uppercase().parse().map_err(|_| invalid("invalid method"))?,
             path: path.to_owned(),
+            query: form_urlencoded::parse(query.as_bytes()).into_owned().collect(),
             status,
             body: serde_json::from_str(body)
                 .map_err(|it| invalid(&format!("invalid JSON: {it}")))?,
@@ -75,11 +86,19 @@ pub(crate) fn has_partial_wildcard(pattern: &str) -> bool {
 }
 
 impl StubReply {
-    fn matches(&self, method: &Method, path: &str) -> bool {
-        let [own, other] = [&self.path, path].map(|it| it.split('/'));
+    fn matches(&self, method: &Method, uri: &Uri) -> bool {
+        let [own, other] = [&self.path, uri.path()].map(|it| it.split('/'));
+        let is_like = |(own, other): (&str, &str)| {
+            own == "*" || percent_decode_str(own).eq(percent_decode_str(other))
+        };
+        let has_parameter = |(name, value): &(String, String)| {
+            let mut parameters = form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
+            parameters.any(|(key, other)| key == *name && (value == "*" || other == *value))
+        };
         self.method == method
             && own.clone().count() == other.clone().count()
-            && own.zip(other).all(|(own, other)| own == "*" || own == other)
+            && own.zip(other).all(is_like)
+            && self.query.iter().all(has_parameter)
     }
 }
 
@@ -130,7 +149,9 @@ async fn answer(
     session.hold(Some(Statement::call(&name, shorten(&text, 160)))).await?;
     content.extend((generalized(path) != path).then(|| ("path".to_owned(), json!(path))));
 
-    let configured = replies.iter().find(|it| it.matches(&head.method, path));
+    // The first of those that specify the most parameters.
+    let configured = replies.iter().filter(|it| it.matches(&head.method, &head.uri));
+    let configured = configured.min_by_key(|it| Reverse(it.query.len()));
     let known = path.split('/').rfind(|it| it.starts_with(ID_PREFIX));
     let is_lookup = head.method.is_safe();
     let id = known.filter(|_| is_lookup).map_or_else(new_id, str::to_owned);
@@ -229,12 +250,24 @@ mod tests {
     fn a_reply_has_an_optional_status_and_wildcards() {
         let reply: StubReply = r#"post /v1/*/capture 402 {"a": 1}"#.parse().unwrap();
         assert_eq!((reply.status, &reply.body), (402, &json!({ "a": 1 })));
-        assert!(reply.matches(&Method::POST, "/v1/ch_1/capture"));
-        assert!(!reply.matches(&Method::POST, "/v1/ch_1/capture/2"));
-        assert!(!reply.matches(&Method::GET, "/v1/ch_1/capture"));
+        assert!(reply.matches(&Method::POST, &Uri::from_static("/v1/ch_1/capture")));
+        assert!(!reply.matches(&Method::POST, &Uri::from_static("/v1/ch_1/capture/2")));
+        assert!(!reply.matches(&Method::GET, &Uri::from_static("/v1/ch_1/capture")));
         assert_eq!(r#"GET /a {"a": 1}"#.parse::<StubReply>().unwrap().status, 200);
-        for text in ["GET", "GET /a", "GET a {}", "GET /a {a}"] {
+        for text in ["GET", "GET /a", "GET a {}", "GET /a {a}", "GET /a#b {}", "GET /ch_* {}"] {
             assert!(text.parse::<StubReply>().unwrap_err().contains("METHOD PATH"), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_query_matches_in_any_order_and_encoding() {
+        let reply: StubReply = "GET /é?a=x+y&b=* {}".parse().unwrap();
+        for (uri, expected) in [
+            ("/%C3%A9?c=3&b=2&a=x%20y", true),
+            ("/%C3%A9?a=x+y", false),
+            ("/%C3%A9?a=x&b=2", false),
+        ] {
+            assert_eq!(reply.matches(&Method::GET, &Uri::from_static(uri)), expected, "{uri}");
         }
     }
 
