@@ -87,3 +87,16 @@ async fn the_stub_reply_with_the_matching_query_wins() {
     let (_, output) = project.check(flags).await;
     assert_eq!(project.read("replies"), "[1][0]", "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_idempotency_key_belongs_to_one_service() {
+    let script = r#"set -e
+        [ "$(psql -XAtc 'UPDATE counters SET n = 1 WHERE n = 0')" = 'UPDATE 1' ]
+        post() { curl -so /dev/null -w '%{http_code}' -H "Authorization: $1" -H 'Idempotency-Key: order-1' "$STUB_URL$2" -d a=1; }
+        [ "$(post payments /v1/charges) $(post shipping /shipments) $(post payments /v1/refunds)" = '200 200 400' ]"#;
+    let file = format!("{COUNTER}[operations.pay]\nrun = 'sh pay.sh'");
+    TempProject::new(&[("locklab.toml", &file), ("pay.sh", script)])
+        .assert_passes("--budget 2")
+        .await;
+}

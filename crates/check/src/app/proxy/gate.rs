@@ -512,12 +512,7 @@ impl Gate {
     /// Records an outside call, unless it repeats an idempotency key. It then returns the first call.
     pub(super) fn record_call(&self, call: &Call) -> Option<Call> {
         self.update(|traffic| {
-            let key = &call.idempotency_key;
-            let first = traffic
-                .calls
-                .iter()
-                .find(|other| key.is_some() && other.idempotency_key == *key)
-                .cloned();
+            let first = traffic.calls.iter().find(|other| call.shares_key(other)).cloned();
             if first.is_none() && traffic.calls.len() < STEPS_MAX {
                 traffic.calls.push(call.clone());
             }

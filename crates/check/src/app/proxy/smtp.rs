@@ -96,6 +96,7 @@ async fn receive(client: &mut Peer, to: &str, session: &mut Session) -> Result<S
         name: NAME.to_owned(),
         content: json!({ "to": to, "subject": subject, "body": body }),
         idempotency_key: None,
+        account: None,
         response: (250, String::new()),
     };
     let (_, reply) = stub::record(session, call);

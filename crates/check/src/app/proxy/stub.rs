@@ -1,6 +1,11 @@
 //! The HTTP server at `STUB_URL`, which stands in for a payment provider or any other service.
 
-use std::{cmp::Reverse, io, str::FromStr};
+use std::{
+    cmp::Reverse,
+    hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
+    io,
+    str::FromStr,
+};
 
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::{
@@ -30,6 +35,7 @@ use crate::{
 /// Parts of the names of parameters whose values are not displayed.
 const SECRET_WORDS: [&str; 5] = ["secret", "password", "token", "api_key", "apikey"];
 const ID_PREFIX: &str = "stub_";
+const CREDENTIAL_HEADERS: [&str; 3] = ["authorization", "x-api-key", "api-key"];
 const KEY_HEADERS: [&str; 3] = ["idempotency-key", "x-idempotency-key", "paypal-request-id"];
 
 /// What the stub answers to the requests that match.
@@ -167,6 +173,10 @@ async fn answer(
         name,
         content: Value::Object(content),
         idempotency_key: KEY_HEADERS.into_iter().find_map(header).map(str::to_owned),
+        account: CREDENTIAL_HEADERS
+            .into_iter()
+            .find_map(header)
+            .map(|credentials| BuildHasherDefault::<DefaultHasher>::new().hash_one(credentials)),
         response: (status, reply.to_string()),
     };
     let (response, summary) = if session.must(Tampering::Reject) {

@@ -63,6 +63,19 @@ pub(crate) struct Call {
     pub name: String,
     pub content: Value,
     pub idempotency_key: Option<String>,
+    /// A hash of its credentials, if it has any.
+    #[serde(skip)]
+    pub account: Option<u64>,
     /// The status and the body that the stub answered with.
     pub response: (u16, String),
+}
+
+impl Call {
+    /// Whether both have one idempotency key at one service. All services share the stub's address,
+    /// so only the endpoint or the credentials tell them apart.
+    pub(crate) fn shares_key(&self, other: &Self) -> bool {
+        self.idempotency_key.is_some()
+            && self.idempotency_key == other.idempotency_key
+            && (self.name == other.name || self.account.is_some() && self.account == other.account)
+    }
 }
