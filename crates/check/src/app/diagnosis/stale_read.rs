@@ -170,7 +170,7 @@ fn after_commit(timeline: &Timeline<'_>, StaleRead { read, missed, .. }: StaleRe
         Anomaly::OldSnapshot,
         format!("{victim} read after {rival}'s commit, but from a snapshot that its transaction had taken before."),
         "Run this transaction at `READ COMMITTED`, where each statement sees the latest commits. In MySQL, `FOR UPDATE` on that read does so too.",
-    ).beside(first).trying([Candidate::ForUpdate(timeline[read].statement.label())])
+    ).beside(first).trying((timeline.occurrence(read) == 0).then(|| Candidate::ForUpdate(timeline[read].statement.label())))
 }
 
 fn write_skew(

@@ -81,7 +81,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
         schedule: transcript.schedule(),
         anomaly: explanation.map(|it| it.anomaly),
         cause: explanation.map(|it| it.cause.clone()),
-        fix: explanation.map(|it| fix(finding, it)),
+        fix: explanation.map(|explanation| fix(finding, explanation, cast)),
         ignore: Some(ignore).filter(|it| !it.is_empty() && can_ignore),
         replay: cast.replay(&run.plan, run.fault).map(|it| it.to_string()),
         schedule_number: finding.schedule_number,
@@ -105,7 +105,7 @@ pub(super) fn is_notable(finding: &Finding) -> bool {
     finding.severity != Severity::Note || finding.harm.differences.iter().any(has_status)
 }
 
-fn fix(finding: &Finding, explanation: &Explanation) -> Fix {
+fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
     let advice = &explanation.advice;
     let FixResult::Tried(candidate, trial) = &finding.follow_up.fix else {
         return Fix { status: FixStatus::Likely, tried: None, text: advice.clone() };
@@ -125,7 +125,21 @@ fn fix(finding: &Finding, explanation: &Explanation) -> Fix {
                 .map(|it| format!(" of {it}"))
                 .unwrap_or_default();
             let place = line.map_or(table, |it| format!(" at {}:{}", it.file, it.line));
-            ("for-update", format!("`FOR UPDATE` on the read{place}"))
+            // The trial has rewritten every statement with that text.
+            let copies =
+                finding.run.performed().filter(|(traced, _)| traced.id.label == *label).map(
+                    |(traced, step)| {
+                        let operation =
+                            step.slot.is_operation().then(|| &cast.operation(step.role()).name);
+                        (operation, traced.id.occurrence)
+                    },
+                );
+            let others = if copies.collect::<BTreeSet<_>>().len() > 1 {
+                ", and wherever else the same statement is sent"
+            } else {
+                ""
+            };
+            ("for-update", format!("`FOR UPDATE` on the read{place}{others}"))
         }
         Candidate::UniqueIndex { table, columns } => {
             ("unique-index", format!("a unique index on {table} ({})", columns.join(", ")))

@@ -87,8 +87,9 @@ fn merged(check: &CheckResult<'_>, cause: &[(Place, &Finding)]) -> FindingConten
     let mut subjects = first.harm.subjects();
     for (place, finding) in &cause[1..] {
         let names = cast(place).names().filter(|names| !content.pairs.contains(names));
+        let is_other_pair = names.is_some();
         content.pairs.extend(names);
-        if !finding.harm.subjects().is_subset(&subjects) {
+        if is_other_pair && !finding.harm.subjects().is_subset(&subjects) {
             subjects.extend(finding.harm.subjects());
             content.other_harms.push(finding_title::headline(finding, cast(place)));
         }
