@@ -8,6 +8,7 @@ pub(crate) mod clock;
 pub(crate) mod difference;
 pub(crate) mod encoding;
 mod outline;
+mod padding;
 pub(crate) mod pattern;
 pub(crate) mod record;
 pub(crate) mod shape;

@@ -12,6 +12,7 @@ use serde_json::Value;
 use crate::app::judge::comparison::{
     clock::Clock,
     difference::{Cell, Difference},
+    padding::Padding,
     record::{Effect, Record, Source, text},
     shape::{Learner, Matcher, Shape},
     tokens,
@@ -45,6 +46,7 @@ pub(crate) struct Pattern {
     /// The most specific ones come first, so that they bind the variables.
     items: Vec<Item>,
     variables: Variables,
+    padding: Padding,
 }
 
 /// A cell in which a wrong value would not be noticed.
@@ -90,7 +92,9 @@ pub(crate) struct LooseCell<'a> {
 impl Pattern {
     /// `None` if the runs changed different numbers of rows, or different columns.
     pub(crate) fn learn(samples: &[Sample<'_>]) -> Option<Self> {
-        let mut runs: Vec<_> = samples.iter().map(|it| groups(it.records.iter())).collect();
+        let padding = Padding::learn(samples.iter().map(|sample| sample.records));
+        let padded: Vec<_> = samples.iter().map(|sample| padding.apply(sample.records)).collect();
+        let mut runs: Vec<_> = padded.iter().map(|records| groups(records.iter())).collect();
         let sizes = |run: &BTreeMap<Group<'_>, Vec<&Record>>| {
             run.values().map(Vec::len).collect::<Vec<_>>()
         };
@@ -110,7 +114,7 @@ impl Pattern {
         }
         variables.find_identifiers();
         items.sort_by_key(|item| (item.sample.source, item.shape.variety()));
-        Some(Self { items, variables })
+        Some(Self { items, variables, padding })
     }
 
     /// Whether a one-to-one renaming makes the rows and calls equal, and perhaps the replies.
@@ -128,7 +132,8 @@ impl Pattern {
     fn assign(&self, run: Sample<'_>, with_replies: bool, renames: bool) -> Option<bool> {
         let is_compared = |record: &&Record| with_replies || record.source != Source::Reply;
         let items: Vec<&Item> = self.items.iter().filter(|it| is_compared(&&it.sample)).collect();
-        let Some(candidates) = candidates(&items, run.records.iter().filter(is_compared)) else {
+        let records = self.padding.apply(run.records);
+        let Some(candidates) = candidates(&items, records.iter().filter(is_compared)) else {
             return Some(false);
         };
         assign(&items, &candidates, &mut self.matcher(run.clock, renames))
