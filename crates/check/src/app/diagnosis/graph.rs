@@ -192,7 +192,11 @@ impl<'a> Graph<'a> {
             && timeline.has_waited(read)
             && is_stale == Some(true);
         has_checked_before_wait
-            || (lacks_row || has_old_reply && overlap::is_read(reader)) && began_earlier()
+            || (lacks_row
+                || has_old_reply
+                    && overlap::is_read(reader)
+                    && (overlap == Overlap::Certain || reader.statement.clauses.has_other_filter))
+                && began_earlier()
     }
 
     fn write_edge(&self, earlier: StepIndex, later: StepIndex) -> Option<Dependency> {
@@ -312,7 +316,25 @@ impl<'a> Graph<'a> {
                 cycle,
             ))
         });
-        scored.max_by_key(|(score, _)| *score).map(|(_, cycle)| cycle)
+        let (_, Cycle { out, back }) = scored.max_by_key(|(score, _)| *score)?;
+        // If the missed write also turned a later write of the victim down, that is the shorter story.
+        let is_turned_down = |edge: &&Dependency| {
+            edge.from == out.to
+                && timeline[edge.to].slot == timeline[out.from].slot
+                && edge.overlap == Overlap::Certain
+                && overlap::is_turned_down(&timeline[edge.to])
+        };
+        let is_longer = out.kind == DependencyKind::ReadWrite && back.from != out.to;
+        Some(Cycle {
+            out,
+            back: self
+                .edges
+                .iter()
+                .filter(|_| is_longer)
+                .find(is_turned_down)
+                .copied()
+                .unwrap_or(back),
+        })
     }
 
     /// Ranks the form of a cycle by how directly it shows a mistake. `None` for a cycle that is

@@ -75,12 +75,6 @@ pub(crate) enum Gravity {
 impl Gravity {
     pub(crate) fn of(difference: &Difference) -> Self {
         let is_negative = |text: &str| text.parse::<f64>().is_ok_and(|number| number < 0.0);
-        let is_bookkeeping = |cell: &Cell| {
-            let is_present = |text: &str| text.starts_with("now ") && text.ends_with(" s");
-            has_word(&cell.column, &COUNTER_WORDS)
-                || is_present(&cell.value)
-                || is_present(&cell.serial_value)
-        };
         match (&difference.kind, difference.source) {
             _ if has_word(&difference.name, &LOG_WORDS) => Self::Bookkeeping,
             (DifferenceKind::Extra { .. }, Source::Call | Source::Email) => Self::Grave,
@@ -112,6 +106,13 @@ impl Gravity {
             gravest => gravest.unwrap_or(Self::Usual),
         }
     }
+}
+
+pub(crate) fn is_bookkeeping(cell: &Cell) -> bool {
+    let is_present = |text: &str| text.starts_with("now ") && text.ends_with(" s");
+    has_word(&cell.column, &COUNTER_WORDS)
+        || is_present(&cell.value)
+        || is_present(&cell.serial_value)
 }
 
 /// Whether a name in snake case or camel case has one of these words.

@@ -7,6 +7,7 @@ use crate::{
                 difference::{Cell, Difference, DifferenceKind},
                 record::{CALL_ORDER, Source},
             },
+            gravity,
             outcome::UnhandledError,
             verdict::{Severity, Verdict},
         },
@@ -95,6 +96,8 @@ fn describe(difference: &Difference, contrast: &str) -> String {
                 };
                 format!("{place} is {value}; {contrast}, {serial}")
             };
+            let mut cells = cells.clone();
+            cells.sort_by_key(gravity::is_bookkeeping);
             let more = match cells.len() {
                 ..=2 => String::new(),
                 count => format!(
