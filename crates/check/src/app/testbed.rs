@@ -1,13 +1,16 @@
 //! The test servers, their proxies, and the user's processes that connect to them.
 
 mod app_startup;
+mod checkpoints;
 pub(crate) mod commands;
 pub(crate) mod context;
 pub(crate) mod database;
 pub(crate) mod environment;
 pub(crate) mod exit_code_probe;
+pub(crate) mod files;
 pub(crate) mod isolation;
 pub(crate) mod prerequisites;
+pub(crate) mod public_port;
 mod redis_seed;
 mod seed;
 pub(crate) mod servers;

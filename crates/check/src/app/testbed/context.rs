@@ -1,11 +1,17 @@
 //! What every part of one check shares.
 
-use std::cell::{Cell, RefCell};
+use std::{
+    cell::{Cell, RefCell},
+    net::SocketAddr,
+};
 
 use tokio::time::{self, Instant};
 
 use crate::{
-    app::{project::settings::Project, testbed::database::external::ExternalServer},
+    app::{
+        project::settings::Project,
+        testbed::{database::external::ExternalServer, files::Files},
+    },
     engine::inconclusive::{Measured, inconclusive},
 };
 
@@ -13,6 +19,10 @@ pub(crate) struct Context<'a> {
     pub project: &'a Project,
     /// The server of `--db-server`.
     pub external: Option<ExternalServer>,
+    /// The value of `APP_URL` for every command, if there is a recording.
+    pub public_address: Option<SocketAddr>,
+    /// The copies of the folders of `files`.
+    pub files: RefCell<Files>,
     progress: &'a dyn Fn(String),
     notice: &'a dyn Fn(&str),
     /// Why the seed is restored from a copy of the server, and not through the undo log.
@@ -32,6 +42,8 @@ impl<'a> Context<'a> {
         Self {
             project,
             external: None,
+            public_address: None,
+            files: RefCell::default(),
             progress,
             notice,
             copy_reason: RefCell::default(),
@@ -42,7 +54,7 @@ impl<'a> Context<'a> {
 
     /// Prints a line that stays, unlike the progress.
     pub(crate) fn notify(&self, text: &str) {
-        (self.notice)(text);
+        (self.notice)(&self.project.mask(text));
     }
 
     pub(crate) fn progress(&self, step: impl Into<String>) {
@@ -57,6 +69,11 @@ impl<'a> Context<'a> {
     pub(crate) fn start_clock(&self) {
         self.deadline
             .set(self.deadline.get().or_else(|| Some(Instant::now() + self.project.time?)));
+    }
+
+    pub(crate) fn restart_clock(&self) {
+        self.deadline.take();
+        self.start_clock();
     }
 
     pub(crate) fn deadline(&self) -> Option<Instant> {
@@ -76,9 +93,15 @@ impl<'a> Context<'a> {
         self.copy_reason.borrow().clone()
     }
 
-    /// Ends this attempt at the check. The next one restores from a copy.
+    /// Ends this attempt at the check. The next one restores from a copy, unless there is a recording,
+    /// whose checkpoints need the undo log.
     pub(crate) fn require_copy<T>(&self, reason: impl Into<String>) -> Measured<T> {
         let reason = reason.into();
+        if self.project.recording.is_some() {
+            return inconclusive(format!(
+                "a recording cannot restore the database, because {reason}. Let the setup create every table, or check this operation without --record"
+            ));
+        }
         self.copy_reason.replace(Some(reason.clone()));
         inconclusive(reason)
     }

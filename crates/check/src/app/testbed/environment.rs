@@ -88,6 +88,8 @@ pub(crate) struct Environment {
     dialect: Dialect,
     pub login: Login,
     pub redis_password: String,
+    /// Takes the place of each application's own address in `APP_URL`.
+    pub public_address: Option<SocketAddr>,
     urls: BTreeMap<String, UserUrl>,
 }
 
@@ -99,7 +101,13 @@ impl Environment {
     fn with_variables(dialect: Dialect, variables: impl Iterator<Item = (String, String)>) -> Self {
         let urls = variables.filter_map(|(name, value)| Some((name, UserUrl::parse(&value)?)));
         let urls = urls.collect();
-        Self { dialect, login: Login::embedded(""), redis_password: String::new(), urls }
+        Self {
+            dialect,
+            login: Login::embedded(""),
+            redis_password: String::new(),
+            public_address: None,
+            urls,
+        }
     }
 
     /// The databases that the user's URLs name beside that of `DATABASE_URL`.
@@ -160,7 +168,7 @@ impl Environment {
         set("REDIS_PORT", at.redis.port().to_string());
         set("REDIS_PASSWORD", self.redis_password.clone());
         set("PORT", at.app.port().to_string());
-        set("APP_URL", format!("http://{}", at.app));
+        set("APP_URL", format!("http://{}", self.public_address.unwrap_or(at.app)));
         set("STUB_URL", format!("http://{}", at.stub));
         set("STUB_SMTP_PORT", at.smtp.port().to_string());
         set("BUYER", buyer.to_string());

@@ -40,7 +40,7 @@ pub(crate) async fn require_failure(commands: &Commands<'_>, action: &Action) ->
     let command = match action {
         Action::Program(words) => commands.spawn(words, &identity)?,
         Action::Script(script) => commands.spawn_shell(script, &identity)?,
-        Action::Request(_) => return Ok(()),
+        Action::Request(_) | Action::Recorded(_) => return Ok(()),
     };
     tokio::select! {
         _ = commands.await_exit(&command, waits::FAILURE_PROBE) => {}

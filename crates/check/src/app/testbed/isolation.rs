@@ -36,7 +36,8 @@ static OUTSIDE: OnceLock<mpsc::Sender<Request>> = OnceLock::new();
 
 /// A host and a port.
 pub(crate) type Target = (String, u16);
-type Request = (Target, oneshot::Sender<io::Result<net::TcpStream>>);
+/// Opens a socket on the thread that is outside.
+type Request = Box<dyn FnOnce() + Send>;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Isolation {
@@ -52,8 +53,8 @@ pub(crate) fn enter() -> Result<(), Failure> {
     namespace::enter_mount()?;
     let (sender, mut requests) = mpsc::channel::<Request>(1);
     let connector = move || {
-        while let Some((target, reply)) = requests.blocking_recv() {
-            reply.send(connect_here(&target)).ok();
+        while let Some(request) = requests.blocking_recv() {
+            request();
         }
     };
     let rest = || {
@@ -102,16 +103,30 @@ fn connect_here(target: &Target) -> io::Result<net::TcpStream> {
     result
 }
 
+/// Opens a socket outside the namespace, if there is one.
+async fn open_outside<T: Send + 'static>(
+    open: impl FnOnce() -> io::Result<T> + Send + 'static,
+) -> io::Result<T> {
+    let Some(outside) = OUTSIDE.get() else { return task::spawn_blocking(open).await? };
+    let (reply, socket) = oneshot::channel();
+    outside.send(Box::new(move || drop(reply.send(open())))).await.ok();
+    socket.await.map_err(io::Error::other)?
+}
+
+/// Listens at one address for the user's commands, and for a browser outside the namespace.
+pub(crate) async fn listen_on_both_sides(address: SocketAddr) -> io::Result<Vec<TcpListener>> {
+    let mut listeners = vec![TcpListener::bind(address).await?];
+    if is_active() {
+        let outside = open_outside(move || net::TcpListener::bind(address)).await?;
+        outside.set_nonblocking(true)?;
+        listeners.push(TcpListener::from_std(outside)?);
+    }
+    Ok(listeners)
+}
+
 /// Connects from outside the namespace, if there is one.
 pub(crate) async fn connect(target: Target) -> io::Result<TcpStream> {
-    let stream = match OUTSIDE.get() {
-        Some(outside) => {
-            let (reply, stream) = oneshot::channel();
-            outside.send((target, reply)).await.ok();
-            stream.await.map_err(io::Error::other)??
-        }
-        None => task::spawn_blocking(move || connect_here(&target)).await??,
-    };
+    let stream = open_outside(move || connect_here(&target)).await?;
     stream.set_nonblocking(true)?;
     stream.set_nodelay(true)?;
     TcpStream::from_std(stream)

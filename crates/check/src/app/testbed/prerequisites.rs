@@ -43,7 +43,7 @@ pub(crate) fn missing(project: &Project) -> Option<String> {
     }
     let programs = project.operations().iter().filter_map(|it| match &it.action {
         Action::Program(words) => words.first(),
-        Action::Script(_) | Action::Request(_) => None,
+        Action::Script(_) | Action::Request(_) | Action::Recorded(_) => None,
     });
     let absent = programs.filter(|it| is_absent(it));
     lines.extend(absent.map(|it| format!("`{}`, which your command runs", it.display())));

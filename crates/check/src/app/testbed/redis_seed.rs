@@ -3,7 +3,9 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
+    mem,
     net::SocketAddr,
+    rc::Rc,
 };
 
 use futures_util::{FutureExt, StreamExt};
@@ -40,9 +42,38 @@ const DONE_WORDS: [&str; 7] =
 /// The units of a score that is a time: seconds, milliseconds, and BullMQ's.
 const SCORES_PER_SECOND: [f64; 3] = [1.0, 1e3, 4_096e3];
 
-/// Each key, with its TTL in ms and its serialized value.
-#[derive(Default, Serialize, Deserialize)]
-pub(crate) struct RedisDump(Vec<(KeyId, i64, Vec<u8>)>);
+/// How many keys are read at once.
+const BATCH: usize = 100;
+
+/// A key, its TTL in ms, and its serialized value.
+type DumpedKey = (KeyId, i64, Vec<u8>);
+
+/// The dumps of a recording share the keys that have not changed.
+#[derive(Clone, Default, Serialize, Deserialize)]
+#[serde(from = "Vec<DumpedKey>", into = "Vec<DumpedKey>")]
+pub(crate) struct RedisDump(Vec<Rc<DumpedKey>>);
+
+impl From<Vec<DumpedKey>> for RedisDump {
+    fn from(keys: Vec<DumpedKey>) -> Self {
+        Self(keys.into_iter().map(Rc::new).collect())
+    }
+}
+
+impl From<RedisDump> for Vec<DumpedKey> {
+    fn from(dump: RedisDump) -> Self {
+        dump.0.into_iter().map(Rc::unwrap_or_clone).collect()
+    }
+}
+
+impl RedisDump {
+    /// The bytes that it does not share with an earlier dump.
+    pub(super) fn size_beyond(&self, earlier: &Self) -> usize {
+        let shared: BTreeSet<*const DumpedKey> = earlier.0.iter().map(Rc::as_ptr).collect();
+        let own = self.0.iter().filter(|key| !shared.contains(&Rc::as_ptr(key)));
+        size_of_val(&self.0[..])
+            + own.map(|dumped| dumped.0.1.len() + dumped.2.len()).sum::<usize>()
+    }
+}
 
 pub(crate) struct RedisSeed {
     connection: MultiplexedConnection,
@@ -81,23 +112,53 @@ impl RedisSeed {
     pub(crate) async fn dump(&mut self) -> Measured<RedisDump> {
         let mut dump = Vec::new();
         let mut size = 0;
-        for database in 0..DATABASES {
+        for database in self.used_databases().await? {
             self.select(database).await?;
             let keys: Vec<Vec<u8>> = cmd("KEYS").arg("*").query_async(&mut self.connection).await?;
-            for key in keys {
+            for keys in keys.chunks(BATCH) {
                 let mut read = redis::pipe();
-                read.cmd("PTTL").arg(&key).cmd("DUMP").arg(&key);
-                let (ttl, value): (i64, Option<Vec<u8>>) =
-                    read.query_async(&mut self.connection).await?;
-                let Some(value) = value else { continue };
-                size += key.len() + value.len();
-                if size > SEED_MAX {
-                    return inconclusive("the setup stored more than 256 MiB in Redis. Store less");
+                for key in keys {
+                    read.cmd("PTTL").arg(key).cmd("DUMP").arg(key);
                 }
-                dump.push(((database, key), ttl.max(0), value));
+                let values: Vec<(i64, Option<Vec<u8>>)> =
+                    read.query_async(&mut self.connection).await?;
+                for (key, (ttl, value)) in keys.iter().zip(values) {
+                    let Some(value) = value else { continue };
+                    size += key.len() + value.len();
+                    if size > SEED_MAX {
+                        return inconclusive("Redis holds more than 256 MiB. Store less");
+                    }
+                    dump.push(((database, key.clone()), ttl.max(0), value));
+                }
             }
         }
-        Ok(RedisDump(dump))
+        Ok(dump.into())
+    }
+
+    async fn used_databases(&mut self) -> Measured<Vec<u8>> {
+        let info: InfoDict = cmd("INFO").arg("keyspace").query_async(&mut self.connection).await?;
+        Ok((0..DATABASES)
+            .filter(|number| info.contains_key(&format!("db{number}").as_str()))
+            .collect())
+    }
+
+    /// Brings a dump up to date. A key whose value is unchanged keeps its TTL.
+    pub(super) async fn update(&mut self, dump: &mut RedisDump) -> Measured<()> {
+        let counts = self.read_counts().await?;
+        if mem::replace(&mut self.counts, counts) == counts && !dump.0.is_empty() {
+            return Ok(());
+        }
+        let earlier = mem::replace(dump, self.dump().await?);
+        let earlier: BTreeMap<&KeyId, &Rc<DumpedKey>> =
+            earlier.0.iter().map(|dumped| (&dumped.0, dumped)).collect();
+        for dumped in &mut dump.0 {
+            if let Some(same) =
+                earlier.get(&dumped.0).filter(|same| same.2 == dumped.2 && same.1 >= dumped.1)
+            {
+                *dumped = Rc::clone(same);
+            }
+        }
+        Ok(())
     }
 
     /// Makes these keys the seed, and the present contents.
@@ -110,6 +171,11 @@ impl RedisSeed {
     pub(crate) async fn save(&mut self) -> Measured<()> {
         let dump = self.dump().await?;
         self.remember(&dump);
+        self.save_loaded().await
+    }
+
+    /// Notes that the seed is in place.
+    pub(super) async fn save_loaded(&mut self) -> Measured<()> {
         self.seeded_delays = self.count_delayed_jobs().await?;
         self.counts = self.read_counts().await?;
         Ok(())
@@ -119,7 +185,7 @@ impl RedisSeed {
         self.restore.clear();
         // In a transaction, so that a consumer in `XREADGROUP` never finds its stream missing.
         self.restore.atomic().cmd("FLUSHALL");
-        for ((database, key), ttl, value) in &dump.0 {
+        for ((database, key), ttl, value) in dump.0.iter().map(Rc::as_ref) {
             self.restore.cmd("SELECT").arg(database);
             self.restore.cmd("RESTORE").arg(key).arg(ttl).arg(value).arg("REPLACE");
         }
@@ -187,12 +253,9 @@ impl RedisSeed {
 
     /// Queues keep delayed jobs in a sorted set, scored by their time. Dramatiq has a hash.
     async fn count_delayed_jobs(&mut self) -> Measured<BTreeMap<String, u64>> {
-        let info: InfoDict = cmd("INFO").arg("keyspace").query_async(&mut self.connection).await?;
         let now = clock::unix_now();
         let mut counts = BTreeMap::new();
-        for database in
-            (0..DATABASES).filter(|number| info.contains_key(&format!("db{number}").as_str()))
-        {
+        for database in self.used_databases().await? {
             self.select(database).await?;
             for key in self.scan(["TYPE", "zset"]).await? {
                 let name = String::from_utf8_lossy(&key).into_owned();

@@ -89,10 +89,15 @@ impl Seed {
 }
 
 impl SeedCache {
-    /// `None` if the project has no `setup-inputs` or uses `--db-server`, or the user has no cache.
+    /// `None` if the project has no `setup-inputs`, or the user has no cache. A seed also lacks the
+    /// user's server, the folders of `files`, and the address of a recording, which a setup may store.
     pub(crate) fn of(project: &Project) -> Measured<Option<Self>> {
-        let cache = environment::cache_folder()
-            .filter(|_| !project.setup_inputs.is_empty() && project.db_server.is_none());
+        let cache = environment::cache_folder().filter(|_| {
+            !project.setup_inputs.is_empty()
+                && project.db_server.is_none()
+                && project.files.is_empty()
+                && project.recording.as_ref().is_none_or(|recording| recording.port.is_some())
+        });
         let Some((cache, version)) = cache.zip(server::installed_version(project.db)) else {
             return Ok(None);
         };
@@ -102,6 +107,11 @@ impl SeedCache {
         for text in texts.into_iter().chain([project.setup.as_os_str()]) {
             key.update(Sha256::digest(text.as_encoded_bytes()));
         }
+        project
+            .recording
+            .iter()
+            .filter_map(|recording| recording.port)
+            .for_each(|port| key.update(port.to_be_bytes()));
         // Redis rejects the dump of a newer version.
         key.update(locklab_embedded::redis::installed_version().unwrap_or_default());
         for pattern in &project.setup_inputs {

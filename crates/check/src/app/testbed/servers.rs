@@ -25,6 +25,7 @@ use crate::{
         statement::catalog::Catalog,
         testbed::{
             app_startup,
+            checkpoints::Checkpoints,
             commands::{Commands, Identity, reserve_port},
             context::Context,
             database::{
@@ -34,6 +35,7 @@ use crate::{
                 table::Change,
             },
             environment::{Addresses, Environment},
+            files::FileSnapshot,
             prerequisites,
             redis_seed::{RedisDump, RedisSeed},
             seed::{Seed, SeedCache},
@@ -67,9 +69,12 @@ pub(crate) struct Testbed<'a> {
     /// The tables that the idle workers write.
     pub heartbeats: BTreeSet<String>,
     pub has_undo_log: bool,
+    pub checkpoints: Checkpoints,
+    /// What the folders of `files` hold in the seed.
+    pub(super) file_seed: FileSnapshot,
     /// Whether a run has used it since it was restored.
     is_used: bool,
-    setup_addresses: Option<Addresses>,
+    pub setup_addresses: Option<Addresses>,
     sequence_targets: Vec<SequenceTargets>,
     /// Whether two actors have inserted rows into tables that the seed lacks.
     shares_new_table: bool,
@@ -94,6 +99,7 @@ impl<'a> Testbed<'a> {
         }
         context.progress("Starting the application");
         testbed.open().await?;
+        testbed.file_seed = context.files.borrow_mut().snapshot()?;
         let heartbeats = worker_startup::heartbeat_tables(&testbed.gate().borrow().worker_idle);
         testbed.heartbeats = heartbeats;
         Ok(testbed)
@@ -102,6 +108,7 @@ impl<'a> Testbed<'a> {
     async fn start_servers(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Measured<Self> {
         let project = context.project;
         let mut environment = Environment::new(project.db);
+        environment.public_address = context.public_address;
         let start_database = async {
             let server = match &seed {
                 _ if context.external.is_some() => return Ok(None),
@@ -145,6 +152,8 @@ impl<'a> Testbed<'a> {
             versions,
             heartbeats: BTreeSet::new(),
             has_undo_log: context.copy_reason().is_none(),
+            checkpoints: Checkpoints::default(),
+            file_seed: FileSnapshot::default(),
             is_used: false,
             setup_addresses: None,
             sequence_targets: Vec::new(),
@@ -190,6 +199,7 @@ impl<'a> Testbed<'a> {
     }
 
     async fn run_setup(&self) -> Measured<()> {
+        self.context.files.borrow_mut().restore_original()?;
         match self.setup_addresses {
             Some(at) => self.commands.run_setup(at).await,
             None => Ok(()),
@@ -291,17 +301,22 @@ impl<'a> Testbed<'a> {
             let identities = Slot::WORKERS.map(|slot| self.identity(slot));
             let workers = worker_startup::start(&self.commands, worker, &identities).await?;
             for (slot, worker) in Slot::WORKERS.into_iter().zip(workers) {
-                self.processes[slot] = Some(worker);
+                self.adopt(slot, worker);
             }
         }
         // One after the other, because both may write the same cache files or run migrations.
         for slot in Slot::OPERATIONS {
             if let Some(serve) = project.serve.as_ref().filter(|_| self.processes[slot].is_none()) {
-                self.processes[slot] =
-                    Some(app_startup::start(&self.commands, serve, &self.identity(slot)).await?);
+                let app = app_startup::start(&self.commands, serve, &self.identity(slot)).await?;
+                self.adopt(slot, app);
             }
         }
         Ok(())
+    }
+
+    fn adopt(&mut self, slot: Slot, process: Process) {
+        self.gate().record_start(slot, process.ids().first().copied());
+        self.processes[slot] = Some(process);
     }
 
     fn identity(&self, slot: Slot) -> Identity {
@@ -356,6 +371,7 @@ impl<'a> Testbed<'a> {
         if let Some(redis) = &mut self.redis {
             redis.restore().await?;
         }
+        self.context.files.borrow_mut().restore(&self.file_seed)?;
         if self.has_undo_log {
             for store in &mut self.stores {
                 store.restore(is_ignored).await?;

@@ -1,6 +1,6 @@
 //! What differs between PostgreSQL and MySQL.
 
-use std::sync::Arc;
+use std::{collections::BTreeSet, sync::Arc};
 
 use async_trait::async_trait;
 
@@ -13,6 +13,9 @@ use crate::engine::inconclusive::Measured;
 
 /// How many statements or log entries are sent at once.
 pub(super) const BATCH: usize = 500;
+
+/// A request with this many bytes gets no further statement.
+const REQUEST_MAX: usize = 4 << 20;
 
 /// The queries of a database's catalog.
 pub(super) struct Queries {
@@ -56,6 +59,18 @@ pub(super) trait Database {
     /// The requests that undo these changes. Inserted rows come first.
     fn undo(&mut self, entries: &[LogEntry]) -> Vec<String>;
 
+    /// The statements that make the seed have a row `count` more times, without changing its table.
+    /// The log then has the opposite change.
+    fn shift_seed(&mut self, relation: usize, image: &str, count: i64) -> Vec<String>;
+
+    /// Gives the rows of these tables an order that depends only on their values, and makes every
+    /// restore keep it.
+    async fn order_rows(
+        &mut self,
+        tables: &[Arc<Table>],
+        relations: &BTreeSet<usize>,
+    ) -> Measured<()>;
+
     /// The query for the image of each row.
     fn select_images(&self, table: &Table) -> String;
 
@@ -77,6 +92,13 @@ pub(super) trait Database {
 
 /// Statements as the requests of one transaction.
 pub(super) fn transaction(statements: &[String]) -> Vec<String> {
-    let batches = statements.chunks(BATCH).map(|batch| batch.join(";"));
-    ["BEGIN".to_owned()].into_iter().chain(batches).chain(["COMMIT".to_owned()]).collect()
+    let mut requests = vec!["BEGIN".to_owned()];
+    for (number, statement) in statements.iter().enumerate() {
+        match requests.last_mut().filter(|last| number % BATCH != 0 && last.len() < REQUEST_MAX) {
+            Some(last) => last.extend([";", statement]),
+            None => requests.push(statement.clone()),
+        }
+    }
+    requests.push("COMMIT".to_owned());
+    requests
 }

@@ -195,6 +195,31 @@ impl Database for Mysql {
         [before, transaction(&statements), after].concat()
     }
 
+    fn shift_seed(&mut self, relation: usize, image: &str, count: i64) -> Vec<String> {
+        let undo = format!("{}_undo", self.name);
+        let mut statements = vec![format!(
+            "INSERT INTO {undo}.changes VALUES (UUID(), {relation}, {}, '{image}')",
+            -count
+        )];
+        if self.schema.children.contains(&relation)
+            || self.schema.not_transactional.contains(&relation)
+        {
+            let statement = match count {
+                1.. => format!("INSERT INTO {undo}.seed VALUES ({relation}, '{image}')"),
+                _ => format!(
+                    "DELETE FROM {undo}.seed WHERE relation = {relation} AND image = '{image}' LIMIT 1"
+                ),
+            };
+            statements.extend(iter::repeat_n(statement, count.unsigned_abs() as usize));
+        }
+        statements
+    }
+
+    /// InnoDB already keeps rows in the order of their key.
+    async fn order_rows(&mut self, _: &[Arc<Table>], _: &BTreeSet<usize>) -> Measured<()> {
+        Ok(())
+    }
+
     fn select_images(&self, table: &Table) -> String {
         format!("SELECT {} FROM {} t", image(table, "t"), table.quoted)
     }

@@ -283,6 +283,45 @@ impl Database for Postgres {
         [transaction(&statements), compactions].concat()
     }
 
+    fn shift_seed(&mut self, relation: usize, image: &str, count: i64) -> Vec<String> {
+        self.ordered_seed.remove(&relation);
+        vec![format!(
+            "INSERT INTO locklab_undo.changes VALUES ({relation}, {}, {})",
+            -count,
+            quote(image)
+        )]
+    }
+
+    async fn order_rows(
+        &mut self,
+        tables: &[Arc<Table>],
+        relations: &BTreeSet<usize>,
+    ) -> Measured<()> {
+        for &relation in relations {
+            let table = &tables[relation];
+            let keys = table
+                .columns
+                .iter()
+                .filter(|column| column.is_key)
+                .map(|column| format!("t.{}", identifier(&column.name)));
+            let order = keys.chain(["1".to_owned()]).collect::<Vec<_>>().join(", ");
+            let sql = format!(
+                "{} WHERE (SELECT pg_table_size({}) <= {ORDERED_BYTES_MAX}) ORDER BY {order} LIMIT {}",
+                self.select_images(table),
+                quote(&table.quoted),
+                ORDERED_ROWS_MAX + 1
+            );
+            let images: Vec<String> =
+                self.connection.texts(&sql).await?.into_iter().map(|[image]| image).collect();
+            if (2..=ORDERED_ROWS_MAX).contains(&images.len()) {
+                self.connection.query(&rewrite(table, &images)).await?;
+                self.sizes.remove(&relation);
+                self.ordered_seed.insert(relation, images);
+            }
+        }
+        Ok(())
+    }
+
     fn select_images(&self, table: &Table) -> String {
         format!("SELECT ROW(t.*)::text FROM ONLY {} t", table.quoted)
     }

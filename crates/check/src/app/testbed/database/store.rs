@@ -3,15 +3,20 @@
 //! With the undo log, comparing and restoring cost what a run has changed, whatever the size of the
 //! seed. Without it, every table is read after each run.
 
-use std::{collections::BTreeMap, net::SocketAddr, sync::Arc};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+    net::SocketAddr,
+    sync::Arc,
+};
 
 use super::{
     connection::ROWS_MAX,
-    driver::{BATCH, Database},
+    driver::{self, BATCH, Database},
     login::Login,
     mysql, postgres,
     sequences::{self, Positions},
-    table::{self, Change, Column, LogEntry, Row, Table},
+    table::{self, Change, Column, LogEntry, Row, RowDelta, Table},
 };
 use crate::{
     app::statement::{catalog::Catalog, dialect::Dialect},
@@ -20,6 +25,8 @@ use crate::{
 
 /// A background job may write while the seed is restored.
 const RESTORES_MAX: usize = 3;
+/// The bytes of the rows that one recorded request may write.
+const RECORDED_MAX: usize = 96 << 20;
 /// The bytes of all rows that are kept without the undo log.
 const CONTENTS_MAX: usize = 128 << 20;
 
@@ -34,6 +41,8 @@ pub(crate) struct Store {
     schema: Vec<[String; 2]>,
     /// The seed, if there is no undo log.
     contents: Option<Contents>,
+    /// The tables whose seed has changed since their rows were ordered.
+    shifted: BTreeSet<usize>,
     sequences: Positions,
     /// Where the sequences that the run has yet to create should begin.
     awaited: Positions,
@@ -56,6 +65,7 @@ impl Store {
             database,
             schema: Vec::new(),
             contents: None,
+            shifted: BTreeSet::new(),
             sequences: Positions::new(),
             awaited: Positions::new(),
         };
@@ -136,6 +146,12 @@ impl Store {
         Ok(schema)
     }
 
+    /// Makes the present schema the one that no run may change.
+    pub(crate) async fn adopt_schema(&mut self) -> Measured<()> {
+        self.schema = self.read_schema().await?;
+        Ok(())
+    }
+
     pub(crate) async fn has_changed_schema(&mut self) -> Measured<bool> {
         Ok(self.read_schema().await? != self.schema)
     }
@@ -193,6 +209,61 @@ impl Store {
         }
         let changed = counts.into_iter().filter(|(_, count)| *count != 0);
         Ok(changed.map(|((table, row), count)| Change { table, row, count }).collect())
+    }
+
+    /// Fails unless the changed rows fit into memory. Returns whether there are any.
+    pub(crate) async fn has_changes(&mut self) -> Measured<bool> {
+        self.database.complete_log(&self.tables).await?;
+        let sql = format!(
+            "SELECT coalesce(sum(octet_length(image) + 1), 0) FROM {}",
+            self.database.log()
+        );
+        let size = self
+            .database
+            .connection()
+            .texts(&sql)
+            .await?
+            .first()
+            .and_then(|[size]| size.parse().ok())
+            .unwrap_or(0_usize);
+        if size > RECORDED_MAX {
+            return inconclusive(format!(
+                "one request wrote more than {} MiB of rows, which a recording cannot restore. Record it with less data",
+                RECORDED_MAX >> 21
+            ));
+        }
+        Ok(size > 0)
+    }
+
+    /// Makes the present rows the seed, and returns how that has changed.
+    pub(crate) async fn adopt_changes(&mut self) -> Measured<RowDelta> {
+        let mut delta = RowDelta::default();
+        if self.has_changes().await? {
+            for LogEntry { relation, change, image } in self.compact_log().await? {
+                delta.add_row(relation, image.into(), change.count);
+            }
+            self.shift_seed(&delta).await?;
+            self.compact_log().await?;
+        }
+        Ok(delta)
+    }
+
+    /// Changes the seed. The rows follow with the next restore.
+    pub(crate) async fn shift_seed(&mut self, delta: &RowDelta) -> Measured<()> {
+        let mut statements = Vec::new();
+        for (relation, image, count) in delta.rows() {
+            self.shifted.insert(relation);
+            statements.extend(self.database.shift_seed(relation, image, count));
+        }
+        for sql in driver::transaction(&mem::take(&mut statements)) {
+            self.execute(&sql).await?;
+        }
+        Ok(())
+    }
+
+    /// Puts the restored rows of a shifted seed into the order that they have at every visit.
+    pub(crate) async fn order_rows(&mut self) -> Measured<()> {
+        self.database.order_rows(&self.tables, &mem::take(&mut self.shifted)).await
     }
 
     /// Deletes the log entries that cancel out, and returns the others.

@@ -1,6 +1,10 @@
 //! Tables and their rows, as text.
 
-use std::sync::Arc;
+use std::{
+    collections::{BTreeMap, btree_map},
+    rc::Rc,
+    sync::Arc,
+};
 
 use serde::{Deserialize, Serialize};
 
@@ -59,6 +63,46 @@ pub(super) struct LogEntry {
     pub relation: usize,
     pub change: Change,
     pub image: String,
+}
+
+/// How much more or less often each row occurs, by the number of its table and its image.
+#[derive(Clone, Default)]
+pub(crate) struct RowDelta {
+    counts: BTreeMap<(usize, Rc<str>), i64>,
+    size: usize,
+}
+
+impl RowDelta {
+    pub(super) fn add_row(&mut self, relation: usize, image: Rc<str>, count: i64) {
+        let size = image.len() + size_of::<(usize, Rc<str>, i64)>();
+        match self.counts.entry((relation, image)) {
+            btree_map::Entry::Vacant(entry) => {
+                entry.insert(count);
+                self.size += size;
+            }
+            btree_map::Entry::Occupied(entry) if *entry.get() == -count => {
+                entry.remove();
+                self.size -= size;
+            }
+            btree_map::Entry::Occupied(mut entry) => *entry.get_mut() += count,
+        }
+    }
+
+    /// A `sign` of -1 subtracts.
+    pub(crate) fn add(&mut self, other: &Self, sign: i64) {
+        other.counts.iter().for_each(|((relation, image), count)| {
+            self.add_row(*relation, Rc::clone(image), sign * count);
+        });
+    }
+
+    /// In bytes.
+    pub(crate) fn size(&self) -> usize {
+        self.size
+    }
+
+    pub(super) fn rows(&self) -> impl Iterator<Item = (usize, &str, i64)> {
+        self.counts.iter().map(|((relation, image), count)| (*relation, &**image, *count))
+    }
 }
 
 /// The condition that selects a row by its primary key, if its table has one.
