@@ -19,6 +19,7 @@ mod diagnosis;
 mod judge;
 mod project;
 mod proxy;
+mod recording;
 mod report;
 mod run;
 mod search;
@@ -27,10 +28,12 @@ mod testbed;
 mod waits;
 
 use std::cell::Cell;
+use std::io::{self, IsTerminal};
 
 use clap::ValueEnum;
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 use strum::VariantArray;
+use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
@@ -58,9 +61,12 @@ use crate::{
     app::{
         judge::verdict::Severity,
         project::accepted::{self, Fingerprint},
+        proxy::public_relay::PublicRelay,
+        recording::clients,
         report::finding_title,
-        run::cast::Cast,
+        run::{cast::Cast, ids::Slot},
         search::findings::Finding,
+        testbed::{files::Files, public_port},
     },
     engine::{
         inconclusive::{Inconclusive, Measured, unless_stopped},
@@ -172,10 +178,17 @@ async fn with_outside_servers(
         isolation::forward(&mut forwarders, port, ("localhost".to_owned(), port)).await?;
     }
     let mut context = Context::new(project, listener.progress, listener.notice);
+    context.files = Files::open(&project.files, listener.notice)?.into();
+    let mut listeners = Vec::new();
+    if let Some(recording) = &project.recording {
+        let (address, bound) = public_port::open(recording.port).await?;
+        context.public_address = Some(address);
+        listeners = bound;
+    }
     if let Some(url) = &project.db_server {
         context.external = Some(ExternalServer::connect(url).await?);
     }
-    let report = reap_after(attempt_until_done(&context, stop, listener)).await;
+    let report = reap_after(attempt_until_done(&context, stop, listener, listeners)).await;
     if let Some(server) = &context.external
         && let Err(Inconclusive(reason)) = server.drop_all().await
     {
@@ -192,21 +205,77 @@ async fn attempt_until_done(
     context: &Context<'_>,
     stop: &CancellationToken,
     listener: &Listener<'_>,
+    public: Vec<TcpListener>,
 ) -> Measured<AppReport> {
-    let report = attempt(context, stop, listener).await;
+    let report = attempt(context, stop, listener, public).await;
     let Some(reason) = context.copy_reason() else { return report };
     context.notify(&format!(
         "Starting over, with a fresh copy of the database for each run: {reason}."
     ));
-    attempt(context, stop, listener).await
+    attempt(context, stop, listener, Vec::new()).await
 }
 
+/// `public` are the listeners at the address of a recording.
 async fn attempt(
     context: &Context<'_>,
     stop: &CancellationToken,
     listener: &Listener<'_>,
+    public: Vec<TcpListener>,
 ) -> Measured<AppReport> {
     let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
+    let testbed = &check.runners[0].testbed;
+    let mut relay = PublicRelay::start(
+        public,
+        testbed.gate(),
+        Slot::OPERATIONS.map(|slot| testbed.addresses[&slot].app),
+    );
+    if let Some((settings, address)) =
+        context.project.recording.as_ref().zip(context.public_address)
+    {
+        unless_stopped(stop, Box::pin(check.record(settings, &mut relay, address))).await?;
+    }
+    let mut report = search(&mut check, stop, listener).await?;
+    while wants_another_check(&check, &report, stop, listener).await {
+        match unless_stopped(stop, Box::pin(check.repeat_failed_pairs())).await {
+            Ok(()) => report = search(&mut check, stop, listener).await?,
+            Err(Inconclusive(reason)) => {
+                context.notify(&format!("The findings were not checked again: {reason}"));
+            }
+        }
+    }
+    Ok(report)
+}
+
+/// A recording by hand is not lost with its report: the user may fix the code, and check the
+/// findings again.
+async fn wants_another_check(
+    check: &Check<'_>,
+    report: &AppReport,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+) -> bool {
+    let has_failure = check.result.pairs.iter().any(|pair| pair.failures().next().is_some());
+    if !has_failure
+        || !check.context.project.is_recorded_by_hand()
+        || !io::stdin().is_terminal()
+        || stop.is_cancelled()
+    {
+        return false;
+    }
+    (listener.preview)(report);
+    check.context.set_status(String::new());
+    check.context.notify("To check these findings again, fix your code and press Enter. To quit, type q and press Enter.");
+    check.context.progress("Waiting for your fix");
+    matches!(stop.run_until_cancelled(clients::read_line()).await, Some(Ok(Some(line))) if line.trim().is_empty())
+}
+
+/// Searches the pairs, diagnoses their findings, and makes the report.
+async fn search(
+    check: &mut Check<'_>,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+) -> Measured<AppReport> {
+    let context = check.context;
     let had_undo_log = context.copy_reason().is_none();
     let is_first = Cell::new(true);
     let announce = |finding: &Finding, cast: &Cast<'_>| {
@@ -259,7 +328,7 @@ fn accept(result: &CheckResult<'_>) -> Result<(), String> {
             || new.iter().any(|(other, _)| other.covers(&finding.fingerprint));
         if !is_known {
             let title = finding_title::headline(finding, &result.pairs[place.pair].baseline.cast);
-            new.push((finding.fingerprint.clone(), title));
+            new.push((finding.fingerprint.clone(), result.project.mask(&title)));
         }
     }
     if new.is_empty() { Ok(()) } else { accepted::add(&new) }

@@ -75,7 +75,8 @@ pub fn run<'a>(
         if let Some(warning) = app::dotenv_warning() {
             writeln!(io::stderr(), "locklab: warning: {warning}").ok();
         }
-        let printer = Printer { output: &output, printed: RefCell::default() };
+        let shows_notices = !output.quiet || project.is_recorded_by_hand();
+        let printer = Printer { output: &output, shows_notices, printed: RefCell::default() };
         let check = async |progress: &Progress| {
             let listener = Listener {
                 progress: &|step| progress.set_message(step),
@@ -101,13 +102,13 @@ pub fn run<'a>(
 /// Prints a finding as soon as it is known, and the rest of the report after it.
 struct Printer<'a> {
     output: &'a OutputArgs,
+    shows_notices: bool,
     printed: RefCell<String>,
 }
 
 impl Printer<'_> {
     fn notice(&self, text: &str) {
-        if !self.output.quiet {
-            writeln!(io::stderr(), "locklab: {text}").ok();
+        if self.shows_notices { writeln!(io::stderr(), "locklab: {text}").ok();
         }
     }
 

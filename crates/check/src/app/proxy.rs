@@ -10,10 +10,12 @@ mod mysql;
 mod mysql_packets;
 mod postgres;
 mod postgres_messages;
+pub(crate) mod public_relay;
 mod redis;
 mod session;
 mod smtp;
 mod socket;
+pub(crate) mod socket_owner;
 pub(crate) mod stub;
 
 use std::{

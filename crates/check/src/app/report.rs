@@ -9,6 +9,7 @@ mod headline;
 mod html;
 mod json_parts;
 mod junit_and_annotations;
+mod masking;
 mod scope;
 mod terminal;
 mod transcript;

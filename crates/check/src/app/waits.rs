@@ -61,6 +61,21 @@ pub(crate) const LATE_WRITE: Duration = Duration::from_millis(400);
 /// A statement that repeats for no longer than this belongs to the start-up, and is no poll.
 pub(crate) const START_UP_BURST: Duration = Duration::from_millis(900);
 
+// Recording.
+
+/// The default of `--time` for the check of a recording.
+pub(crate) const SWEEP: Duration = Duration::from_secs(300);
+/// A request that does nothing for this long lets the next one pass.
+pub(crate) const IDLE_REQUEST: Duration = Duration::from_secs(2);
+/// After this long, such a request may be waiting for one that its application has sent to itself.
+pub(crate) const OWN_REQUEST: Duration = Duration::from_millis(100);
+/// A recorded request and its jobs are over once nothing has happened for this long.
+pub(crate) const SETTLED: Duration = Duration::from_millis(200);
+/// For the user's client to end.
+pub(crate) const CLIENT: Duration = Duration::from_secs(30 * 60);
+/// For the other buyer to come to its next write.
+pub(crate) const LOCKSTEP: Duration = Duration::from_secs(10);
+
 // Workers.
 
 /// Between two looks at a worker that is starting.

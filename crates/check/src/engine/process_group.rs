@@ -170,13 +170,8 @@ impl Process {
 
     /// The leader and its descendants, while it runs.
     fn tree(&self) -> Vec<Pid> {
-        let mut tree = Vec::from_iter(self.status.lock().is_none().then_some(self.leader));
-        let mut next = 0;
-        while let Some(&parent) = tree.get(next).filter(|_| next < DESCENDANTS_MAX) {
-            tree.extend(proc::children(parent));
-            next += 1;
-        }
-        tree
+        let is_running = self.status.lock().is_none();
+        if is_running { with_descendants(self.leader) } else { Vec::new() }
     }
 
     pub(crate) fn status(&self) -> Option<ExitStatus> {
@@ -216,6 +211,16 @@ impl Drop for Process {
     fn drop(&mut self) {
         self.signal(Signal::SIGKILL);
     }
+}
+
+pub(crate) fn with_descendants(process: Pid) -> Vec<Pid> {
+    let mut tree = vec![process];
+    let mut next = 0;
+    while let Some(&parent) = tree.get(next).filter(|_| next < DESCENDANTS_MAX) {
+        tree.extend(proc::children(parent));
+        next += 1;
+    }
+    tree
 }
 
 fn pid(child: &Child) -> Option<Pid> {

@@ -57,6 +57,12 @@ pub(crate) enum Gap {
     KeyInUse,
     /// A warning did not show again in a replay.
     UnrepeatedWarning,
+    /// A recorded request changed something, but cannot be checked.
+    RequestLeftOut,
+    /// Two recorded requests share a row, but got no schedule.
+    PairLeftOut,
+    /// Work in the background writes a table at no fixed time, so the table is not compared.
+    BackgroundWork,
 }
 
 /// Each gap, with what it concerns: statements, columns or keys.

@@ -12,6 +12,7 @@ use crate::{
         project::{
             ignored_data::Ignored,
             operation::{Operation, SuccessRule},
+            recorded_request::RecordedRequest,
         },
         run::{exchange::Exchange, exit::Exit, history::Run, ids::Role, step::Step},
         statement::{
@@ -53,6 +54,10 @@ impl Success {
         ignored: &Ignored,
     ) -> Self {
         let runs = serial.iter().flat_map(|run| roles.iter().map(move |role| (run, *role)));
+        // A recorded request is known to succeed when it runs first.
+        let runs = runs.filter(|(run, role)| {
+            operation.recorded().is_none() || run.plan.order.first() == Some(role)
+        });
         let effective =
             runs.filter(|(run, role)| run.has_ended_well(*role) && has_effect(run, *role, ignored));
         let responses: Vec<&Exchange> =
@@ -91,6 +96,32 @@ impl Success {
         };
         is_accepted && run.has_ended_well(role)
     }
+}
+
+/// Whether a replay has got the recorded response, ids aside, and has changed something again.
+pub(crate) fn is_replayed(
+    request: &RecordedRequest,
+    run: &Run,
+    role: Role,
+    ignored: &Ignored,
+) -> bool {
+    let Some(response) = run.exchanges_of(role).next_back() else { return false };
+    let recorded = Exchange {
+        status: Some(request.status),
+        location: request.location.clone(),
+        body: Vec::new(),
+        request: String::new(),
+        ..*response
+    };
+    let is_same_place = match [&recorded, response].map(place) {
+        [Some(recorded), Some(own)] => {
+            is_like(&own, &generalized(&recorded, &BTreeSet::from([own.clone()])))
+        }
+        [recorded, own] => recorded == own,
+    };
+    response.status == recorded.status
+        && is_same_place
+        && (has_effect(run, role, ignored) || run.has_job())
 }
 
 fn meets(SuccessRule { status, location, body }: &SuccessRule, response: &Exchange) -> bool {
@@ -187,7 +218,7 @@ pub(crate) fn has_worked(run: &Run, role: Role, operation: &Operation, ignored: 
 }
 
 /// Whether an operation changed something for good. Touching a session is no such change.
-fn has_effect(run: &Run, role: Role, ignored: &Ignored) -> bool {
+pub(crate) fn has_effect(run: &Run, role: Role, ignored: &Ignored) -> bool {
     // A refused request may also write to Redis: to its session, or to a rate limit.
     let is_redis_work = |step: &Step| {
         let is_session =

@@ -2,6 +2,7 @@
 
 use std::{ffi::OsString, path::PathBuf};
 
+use clap::ArgGroup;
 use clap::{ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, parser::ValueSource};
 use tokio::time::Duration;
 
@@ -27,14 +28,14 @@ pub(crate) enum Framework {
 
 /// Find the race in your own application, in any language
 ///
-/// COMMAND performs one operation, such as a purchase, and exits with 0 only if it succeeded.
-/// Locklab starts an embedded database and Redis, runs COMMAND twice at once, and pauses
-/// the two copies between their SQL statements, Redis commands and outside calls. If the outcome is
-/// one that no serial order gives, that is a race. To try it, run `locklab check-app --example
-/// django`.
+/// Locklab starts an embedded database and Redis, runs two operations at once, and pauses them
+/// between their SQL statements, Redis commands and outside calls. If the outcome is one that no
+/// serial order gives, that is a race. To try it, run `locklab check-app --example django`.
 ///
-/// Without COMMAND, Locklab reads locklab.toml, and checks every pair of its operations. Flags
-/// override that file, and --init writes one.
+/// With --record, the operations are the requests that you make in a browser, or that COMMAND
+/// makes. Otherwise, COMMAND is the operation, such as a purchase, and exits with 0 only if it
+/// succeeded. Without either, Locklab checks every pair of the operations in locklab.toml, which
+/// --init writes. A flag replaces that file's value, or adds to its list.
 ///
 /// Your commands must connect to the servers in DATABASE_URL and REDIS_URL, and send outside calls
 /// to STUB_URL and mail to STUB_SMTP_PORT. They also get PORT, APP_URL and BUYER (1 or 2). A COMMAND
@@ -48,6 +49,7 @@ pub(crate) enum Framework {
 /// Warning: without --isolate, a command that ignores these variables connects to your real
 /// database. For example, a cached configuration can override them.
 #[derive(Debug, Clone, Args)]
+#[command(group = ArgGroup::new("source").multiple(true))]
 pub struct CheckAppArgs {
     // First, because clap removes each value that it has read.
     #[command(flatten)]
@@ -61,10 +63,29 @@ pub struct CheckAppArgs {
     #[arg(long, conflicts_with_all = ["command", "example"])]
     pub(crate) init: bool,
 
+    /// Record the requests of your browser, or of COMMAND, and check each one that changes
+    /// something. It needs only --setup and --serve
+    #[arg(long, group = "source", conflicts_with_all = ["example", "init", "replay", "prepare", "idempotent", "shard", "save_runs"])]
+    pub(crate) record: bool,
+
+    /// The port of APP_URL during a recording, for a client that has one built in
+    #[arg(long, value_name = "PORT", value_parser = number::between::<u16>(1, u16::MAX))]
+    pub(crate) record_port: Option<u16>,
+
+    /// Record COMMAND twice at once, with BUYER=1 and BUYER=2, and also check their requests against
+    /// each other
+    #[arg(long)]
+    pub(crate) lockstep: bool,
+
+    /// Folders that your application writes, separated by commas. Locklab works on a copy of them,
+    /// and restores that for each run
+    #[arg(long, value_name = "FOLDERS", value_delimiter = ',', value_hint = ValueHint::DirPath)]
+    pub(crate) files: Vec<PathBuf>,
+
     /// A shell command that creates the tables and the seed data, such as one unit of a product. It
     /// may take 10 minutes
     #[arg(long, value_name = "CMD")]
-    #[arg(value_hint = ValueHint::CommandString)]
+    #[arg(group = "source", value_hint = ValueHint::CommandString)]
     pub(crate) setup: Option<OsString>,
 
     /// A shell command that runs your application in the foreground, on 127.0.0.1:$PORT. Locklab
@@ -87,8 +108,9 @@ pub struct CheckAppArgs {
     #[arg(long)]
     pub(crate) idempotent: bool,
 
-    /// Check only these operations of locklab.toml, separated by commas
-    #[arg(long, value_name = "NAMES", value_delimiter = ',', conflicts_with = "command")]
+    /// Check only these operations of locklab.toml, or these recorded routes, such as 'POST
+    /// /orders/*/pay'. Separate them by commas
+    #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     pub(crate) only: Vec<String>,
 
     /// The database to start. It must be installed
@@ -101,7 +123,7 @@ pub struct CheckAppArgs {
     pub(crate) db_server: Option<String>,
 
     /// Make Linux refuse every connection of your commands, except to Locklab and to their own
-    /// servers. That is the default with locklab.toml
+    /// servers. With locklab.toml, Locklab tries that by default, and warns if the system denies it
     #[arg(long, overrides_with = "no_isolate")]
     pub(crate) isolate: bool,
 
@@ -129,7 +151,7 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "METHOD PATH JSON")]
     pub(crate) stub_reply: Vec<StubReply>,
 
-    /// Fail on warnings and notes, and do not pass with a gap, such as a single pause that did not run
+    /// Fail on warnings and notes, and do not pass with a gap, such as a schedule with one pause that did not run
     #[arg(long)]
     pub(crate) strict: bool,
 
@@ -150,13 +172,14 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "SCHEDULE")]
     pub(crate) replay: Option<Replay>,
 
-    /// The most schedules to run for each pair of operations. Without this flag, every single pause
-    /// runs, even if there are more
+    /// The most schedules to run for each pair of operations. Without this flag, every schedule with
+    /// one pause runs, even if there are more
     #[arg(long, value_name = "N", default_value_t = 150)]
     #[arg(value_parser = number::between::<u16>(1, 10_000))]
     pub(crate) budget: u16,
 
-    /// Start no further schedule after this time, counted from the end of the setup
+    /// End the check after this time, counted from when your application is ready, or from the end
+    /// of the recording. A recording's default is 5m
     #[arg(long, value_name = "DURATION")]
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(86_400)))]
     pub(crate) time: Option<Duration>,
@@ -183,8 +206,9 @@ pub struct CheckAppArgs {
     #[arg(hide = true, value_name = "COMMAND", value_parser = missing_separator)]
     _command_without_separator: Vec<String>,
 
-    /// The program that performs one operation, and its arguments
-    #[arg(last = true, requires = "setup", value_hint = ValueHint::CommandName)]
+    /// The program that performs one operation, and its arguments. With --record, the client that
+    /// uses your application at $APP_URL
+    #[arg(last = true, requires = "source", value_hint = ValueHint::CommandName)]
     pub(crate) command: Vec<OsString>,
 }
 

@@ -16,11 +16,21 @@ pub(crate) struct Ignored {
     names: Vec<String>,
     /// The tables that the idle workers write, as words of a statement.
     heartbeats: BTreeSet<String>,
+    background: BTreeSet<String>,
 }
 
 impl Ignored {
     pub(crate) fn new(names: &[String], heartbeats: BTreeSet<String>) -> Self {
-        Self { names: names.iter().map(|it| it.trim().to_owned()).collect(), heartbeats }
+        Self {
+            names: names.iter().map(|it| it.trim().to_owned()).collect(),
+            heartbeats,
+            background: BTreeSet::new(),
+        }
+    }
+
+    /// Ignores tables that work in the background writes.
+    pub(crate) fn add_background(&mut self, tables: &BTreeSet<String>) {
+        self.background.extend(tables.iter().cloned());
     }
 
     pub(crate) fn heartbeats(&self) -> &BTreeSet<String> {
@@ -30,7 +40,9 @@ impl Ignored {
     /// Whether a table, or a kind of outside call, is ignored as a whole.
     pub(crate) fn has(&self, name: &str) -> bool {
         self.names.iter().any(|it| it.eq_ignore_ascii_case(name))
-            || self.heartbeats.contains(&table::word(name))
+            || [&self.heartbeats, &self.background]
+                .iter()
+                .any(|tables| tables.contains(&table::word(name)))
     }
 
     pub(crate) fn has_column(&self, table: &str, column: &str) -> bool {
@@ -40,7 +52,9 @@ impl Ignored {
 
     /// Like [`Self::has`], for a table as a word of a statement.
     pub(crate) fn has_word(&self, word: &str) -> bool {
-        self.heartbeats.contains(word) || self.names.iter().any(|it| table::word(it) == word)
+        self.heartbeats.contains(word)
+            || self.background.contains(word)
+            || self.names.iter().any(|it| table::word(it) == word)
     }
 
     /// Rejects a name that is no table, no column and no outside call.

@@ -4,7 +4,10 @@ use std::ffi::OsString;
 
 use serde::Deserialize;
 
-use crate::{app::project::request_template::RequestTemplate, engine::flags::shell_words};
+use crate::{
+    app::project::{recorded_request::RecordedRequest, request_template::RequestTemplate},
+    engine::flags::shell_words,
+};
 
 #[derive(Debug, Clone)]
 pub(crate) struct Operation {
@@ -17,20 +20,34 @@ pub(crate) struct Operation {
 }
 
 impl Operation {
+    pub(crate) fn new(name: Option<String>, action: Action) -> Self {
+        Self { name, action, prepare: None, is_idempotent: false, success: None }
+    }
+
+    pub(crate) fn recorded(&self) -> Option<&RecordedRequest> {
+        match &self.action {
+            Action::Recorded(request) => Some(request),
+            _ => None,
+        }
+    }
+
     pub(crate) fn is_request(&self) -> bool {
-        matches!(self.action, Action::Request(_))
+        matches!(self.action, Action::Request(_) | Action::Recorded(_))
     }
 
     pub(crate) fn is_same_for_both_buyers(&self) -> bool {
-        // Each text of a request is in its debug form.
-        self.is_request()
-            && self.prepare.is_none()
-            && !format!("{:?}", self.action).contains("BUYER")
+        match &self.action {
+            // Each text of a request is in its debug form.
+            Action::Request(template) => {
+                self.prepare.is_none() && !format!("{template:?}").contains("BUYER")
+            }
+            action => matches!(action, Action::Recorded(_)),
+        }
     }
 
     /// The name by which `--only` and accepted findings know it.
     pub(crate) fn route(&self) -> Option<&str> {
-        self.name.as_deref()
+        self.recorded().map(|request| request.route.as_str()).or(self.name.as_deref())
     }
 }
 
@@ -53,12 +70,14 @@ pub(crate) enum Action {
     Program(Vec<OsString>),
     Script(OsString),
     Request(RequestTemplate),
+    Recorded(RecordedRequest),
 }
 
 impl Action {
     pub(crate) fn display(&self) -> String {
         match self {
             Self::Program(words) => shell_words(words),
+            Self::Recorded(request) => request.line(),
             Self::Script(script) => script.to_string_lossy().replace(char::is_control, " "),
             Self::Request(request) => format!("{} {}", request.method, request.path),
         }

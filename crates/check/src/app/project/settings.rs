@@ -1,7 +1,9 @@
 //! What to check and how: `locklab.toml`, overridden by the flags.
 
+use std::sync::OnceLock;
 use std::{collections::BTreeSet, ffi::OsString, path::PathBuf, sync::Arc};
 
+use parking_lot::Mutex;
 use tokio::time::Duration;
 
 use crate::app::{
@@ -10,6 +12,7 @@ use crate::app::{
         accepted::{self, AcceptedEntry, Fingerprint},
         cli_flags::CheckAppArgs,
         operation::{Action, Operation},
+        secrets::Secrets,
         server_url::ServerUrl,
         toml_file::{self, NAME, ProjectFile},
     },
@@ -18,7 +21,20 @@ use crate::app::{
     search::explorer::{Budget, Shard},
     statement::dialect::Dialect,
     testbed::isolation::Isolation,
+    waits,
 };
+
+/// How a recording is made.
+#[derive(Debug)]
+pub(crate) struct RecordingSettings {
+    /// `None` for a person's browser.
+    pub client: Option<Vec<OsString>>,
+    pub port: Option<u16>,
+    pub is_lockstep: bool,
+    /// The routes to check, or else none.
+    pub only: Vec<String>,
+    pub secrets: Mutex<Secrets>,
+}
 
 /// The application, its operations, and the limits of the search.
 #[derive(Debug)]
@@ -31,7 +47,10 @@ pub struct Project {
     pub(crate) setup_inputs: Vec<glob::Pattern>,
     pub(crate) serve: Option<OsString>,
     pub(crate) worker: Option<OsString>,
-    operations: Vec<Operation>,
+    /// Those of a recording are known only once it has ended.
+    operations: OnceLock<Vec<Operation>>,
+    pub(crate) recording: Option<RecordingSettings>,
+    pub(crate) files: Vec<PathBuf>,
     pub(crate) ignore: Vec<String>,
     pub(crate) invariants: Vec<String>,
     pub(crate) stub_replies: Arc<[StubReply]>,
@@ -58,21 +77,11 @@ impl Project {
     /// # Errors
     /// The file is missing or invalid, or does not fit the flags. The text says how, for the user.
     pub fn load(args: &CheckAppArgs) -> Result<Self, String> {
-        let (file, mut operations) = if args.command.is_empty() {
-            toml_file::read()?
-        } else {
-            let action = Action::Program(args.command.clone());
-            let operation = Operation {
-                name: None,
-                action,
-                prepare: None,
-                is_idempotent: false,
-                success: None,
-            };
-            (ProjectFile::default(), vec![operation])
-        };
+        let Sources { file, has_file, mut operations, recording } = sources(args)?;
         let replayed = args.replay.as_ref().and_then(|it| it.operations.as_ref());
-        select(&mut operations, replayed.map_or(&args.only[..], |it| &it[..]))?;
+        if recording.is_none() {
+            select(&mut operations, replayed.map_or(&args.only[..], |names| &names[..]))?;
+        }
         if args.replay.is_some() && replayed.is_none() && operations.len() > 1 {
             return Err("this --replay value names no operation. Select one with --only".to_owned());
         }
@@ -88,6 +97,16 @@ impl Project {
                 "an operation has a `request`, but {NAME} has no `serve`. Add the command that runs \
                  your application on $PORT, above the first table"
             ));
+        }
+        let files = [&file.files[..], &args.files].concat();
+        let jobs = file.jobs.filter(|_| !args.given.has("jobs")).unwrap_or(args.jobs).into();
+        if recording.is_some() && serve.is_none() {
+            return Err(format!(
+                "a recording needs the command that runs your application on $PORT. Pass --serve, or add `serve` to {NAME}"
+            ));
+        }
+        if jobs > 1 && (recording.is_some() || !files.is_empty()) {
+            return Err("a recording, and `files`, need a single testbed. Pass --jobs 1".to_owned());
         }
         let setup = command(&args.setup, file.setup).ok_or(format!(
             "{NAME} has no `setup`. Add the command that creates your tables and seed data, above \
@@ -107,7 +126,7 @@ impl Project {
             _ if args.no_isolate => Isolation::Off,
             _ if args.isolate => Isolation::Required,
             Some(true) => Isolation::Required,
-            None if args.command.is_empty() => Isolation::Preferred,
+            None if has_file => Isolation::Preferred,
             Some(false) | None => Isolation::Off,
         };
         let ports = file.allow_ports.into_iter().map(u16::from);
@@ -120,7 +139,8 @@ impl Project {
             setup_inputs: file.setup_inputs.into_iter().map(|it| it.0).collect(),
             serve,
             worker: command(&args.worker, file.worker),
-            operations,
+            operations: if recording.is_some() { OnceLock::new() } else { operations.into() },
+            files,
             ignore: [&file.ignore[..], &args.ignore].concat(),
             invariants: [&file.invariants[..], &args.invariant].concat(),
             stub_replies: args.stub_reply.iter().cloned().chain(replies).collect(),
@@ -128,15 +148,16 @@ impl Project {
             allowed: [&file.allow[..], &args.allow].concat(),
             accepted: accepted::read()?,
             accepts_all: args.accept,
-            is_filtered: !args.only.is_empty() || args.replay.is_some(),
+            is_filtered: !args.only.is_empty() || args.replay.is_some() || recording.is_some(),
             shows_details: args.details,
             replay: args.replay.clone(),
             budget: Budget {
                 schedules: args.budget.into(),
                 covers_single_pauses: !args.given.has("budget"),
             },
-            time: args.time,
-            jobs: file.jobs.filter(|_| !args.given.has("jobs")).unwrap_or(args.jobs).into(),
+            time: args.time.or(recording.as_ref().map(|_| waits::SWEEP)),
+            recording,
+            jobs,
             shard: args.shard.unwrap_or(Shard::WHOLE),
             patience: args.patience,
             runs_file: args.save_runs.clone(),
@@ -144,7 +165,26 @@ impl Project {
     }
 
     pub(crate) fn operations(&self) -> &[Operation] {
-        &self.operations
+        self.operations.get().map_or(&[], Vec::as_slice)
+    }
+
+    /// Makes the recorded requests the operations.
+    pub(crate) fn set_operations(&self, operations: Vec<Operation>) -> &[Operation] {
+        self.operations.get_or_init(|| operations)
+    }
+
+    /// Hides the secrets of the recorded requests.
+    pub(crate) fn mask(&self, text: &str) -> String {
+        self.recording
+            .as_ref()
+            .map_or_else(|| text.to_owned(), |recording| recording.secrets.lock().mask(text))
+    }
+
+    /// Whether a person makes the recording, and so must see its notices.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_recorded_by_hand(&self) -> bool {
+        self.recording.as_ref().is_some_and(|recording| recording.client.is_none())
     }
 
     pub(crate) fn accepted_entry(&self, finding: &Fingerprint) -> Option<&AcceptedEntry> {
@@ -153,6 +193,60 @@ impl Project {
 
     pub(crate) fn severity(&self, verdict: Verdict) -> Severity {
         verdict.severity(self.is_strict, &self.allowed)
+    }
+}
+
+/// Where the operations come from.
+struct Sources {
+    file: ProjectFile,
+    has_file: bool,
+    operations: Vec<Operation>,
+    recording: Option<RecordingSettings>,
+}
+
+fn sources(args: &CheckAppArgs) -> Result<Sources, String> {
+    let command = Some(args.command.clone()).filter(|words| !words.is_empty());
+    let read = if command.is_some() && !args.record { None } else { toml_file::read()? };
+    let has_file = read.is_some();
+    let (file, mut operations) = read.unwrap_or_default();
+    if args.record || operations.is_empty() && file.record.is_some() {
+        if !has_file && args.setup.is_none() {
+            return Err(format!(
+                "there is no {NAME} in this folder. Run `locklab check-app --init` to write it, or pass --setup 'CMD' and --serve 'CMD'"
+            ));
+        }
+        let client = command
+            .or_else(|| Some(vec!["/bin/sh".into(), "-c".into(), file.record.clone()?.into()]));
+        if args.lockstep && client.is_none() {
+            return Err(
+                "--lockstep needs a client that it can run twice. Put its command after --"
+                    .to_owned(),
+            );
+        }
+        let only = args.only.iter().map(|route| route.trim().to_owned()).collect();
+        let recording = RecordingSettings {
+            client,
+            port: args.record_port,
+            is_lockstep: args.lockstep,
+            only,
+            secrets: Mutex::default(),
+        };
+        return Ok(Sources { file, has_file, operations: Vec::new(), recording: Some(recording) });
+    }
+    if args.lockstep || args.record_port.is_some() {
+        return Err(
+            "--lockstep and --record-port apply only to a recording. Add --record".to_owned()
+        );
+    }
+    operations.extend(command.map(|words| Operation::new(None, Action::Program(words))));
+    match (operations.is_empty(), has_file) {
+        (false, _) => Ok(Sources { file, has_file, operations, recording: None }),
+        (true, true) => Err(format!(
+            "{NAME} has no operation. Pass --record to use your application in a browser, or add a table such as [operations.pay], with the key `request` or `run`"
+        )),
+        (true, false) => Err(format!(
+            "there is no {NAME} in this folder, and no command. Run `locklab check-app --init` to write that file, or pass --setup 'CMD' -- COMMAND"
+        )),
     }
 }
 

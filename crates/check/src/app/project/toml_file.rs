@@ -1,7 +1,8 @@
 //! Reads `locklab.toml`.
 
 use std::{
-    collections::BTreeMap, fmt::Display, net::SocketAddr, num::NonZeroU16, ops::Range, str::FromStr,
+    collections::BTreeMap, fmt::Display, net::SocketAddr, num::NonZeroU16, ops::Range,
+    path::PathBuf, str::FromStr,
 };
 
 use hyper::{
@@ -37,6 +38,8 @@ pub(super) struct ProjectFile {
     pub setup_inputs: Vec<Parsed<glob::Pattern>>,
     pub serve: Option<String>,
     pub worker: Option<String>,
+    pub record: Option<String>,
+    pub files: Vec<PathBuf>,
     pub ignore: Vec<String>,
     pub invariants: Vec<String>,
     pub stub_replies: Vec<Parsed<StubReply>>,
@@ -81,15 +84,9 @@ fn jobs<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u8>, D::Err
 /// The cause of an error, and where it is.
 struct Mistake(Range<usize>, String);
 
-/// The file in the working directory, and its operations in the order in which it has them.
-pub(super) fn read() -> Result<(ProjectFile, Vec<Operation>), String> {
-    let text = toml_text::read(NAME)?.ok_or_else(|| {
-        format!(
-            "there is no {NAME} in this folder, and no command. Run `locklab check-app --init` to \
-     write that file, or pass --setup 'CMD' -- COMMAND"
-        )
-    })?;
-    parse(&text)
+/// The file in the working directory, if there is one, and its operations in its own order.
+pub(super) fn read() -> Result<Option<(ProjectFile, Vec<Operation>)>, String> {
+    toml_text::read(NAME)?.map(|text| parse(&text)).transpose()
 }
 
 fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
@@ -99,12 +96,7 @@ fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
         DeValue::Table(DeTable::parse(text).map_err(|error| error.to_string())?.into_inner());
     let mut tables: Vec<_> = std::mem::take(&mut file.operations).into_iter().collect();
     tables.sort_by_key(|(name, _)| name.span().start);
-    if tables.is_empty() {
-        return Err(format!(
-            "{NAME} has no operation. Add a table such as [operations.pay], with the key `request` \
-             or `run`"
-        ));
-    }
+
     let operations = tables.into_iter().map(|(name, table)| {
         let body = body(&tree, name.get_ref()).map_err(locate)?;
         operation(name, table, body).map_err(locate)

@@ -43,6 +43,8 @@ pub(crate) enum Rewrite {
 pub(crate) struct Client {
     /// Whether its statements are held.
     pub is_scheduled: bool,
+    /// The id of its process.
+    pub process: Option<i32>,
     /// How many transactions with steps it has open.
     pub transactions: usize,
     pub connections: usize,
@@ -103,6 +105,8 @@ pub(crate) struct Traffic {
     pub database: Option<SocketAddr>,
     /// Counts the runs. A step of an earlier run is no longer held.
     run: usize,
+    /// Whether steps are only recorded, and pass at once.
+    is_recording: bool,
     /// Counts how often the applications were stopped.
     pub generation: usize,
     pub clients: EnumMap<Slot, Client>,
@@ -209,7 +213,7 @@ impl Gate {
             if let Some(step) = step.filter(|step| step.stage < Stage::Answered) {
                 step.reply = reply;
                 step.transaction = transaction;
-                step.stage = Stage::Answered;
+                step.stage = if traffic.is_recording { Stage::Delivered } else { Stage::Answered };
                 let request = step.request.and_then(|index| traffic.exchanges.get(index));
                 step.follows_response = request.is_some_and(|exchange| exchange.status.is_some());
             }
@@ -366,9 +370,35 @@ impl Gate {
     pub(crate) fn end_run(&self) -> (Vec<Step>, Vec<Exchange>) {
         self.update(|traffic| {
             traffic.run += 1;
+            traffic.is_recording = false;
             traffic.clients.values_mut().for_each(|client| client.is_scheduled = false);
             (mem::take(&mut traffic.steps), mem::take(&mut traffic.exchanges))
         })
+    }
+
+    /// Records the steps of a slot from now on, without holding them.
+    pub(crate) fn begin_recording(&self, slot: Slot) {
+        self.update(|traffic| {
+            traffic.is_recording = true;
+            traffic.clients[slot].is_scheduled = true;
+        });
+    }
+
+    /// What has been recorded since the last call.
+    pub(crate) fn take_recorded(&self) -> (Vec<Step>, Vec<Exchange>, Option<String>) {
+        self.update(|traffic| {
+            traffic.run += 1;
+            traffic.calls.clear();
+            (
+                mem::take(&mut traffic.steps),
+                mem::take(&mut traffic.exchanges),
+                traffic.violation.take(),
+            )
+        })
+    }
+
+    pub(crate) fn record_start(&self, slot: Slot, process: Option<i32>) {
+        self.update(|traffic| traffic.clients[slot].process = process);
     }
 
     /// Notes that the processes of these slots were killed.
@@ -570,6 +600,9 @@ impl Traffic {
         }
         let mut pending = self.steps.iter().filter(|other| other.stage < Stage::Delivered);
         step.overlaps_job = is_worker && pending.any(|other| step.collides_with(other));
+        if self.is_recording {
+            step.stage = Stage::Sent;
+        }
         self.steps.push(step);
         Admission::Held(Ticket { run: self.run, index: StepIndex(self.steps.len() - 1) })
     }

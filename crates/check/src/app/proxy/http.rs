@@ -5,7 +5,7 @@ use std::{error::Error, io, net::SocketAddr};
 use http_body_util::BodyExt;
 use hyper::{
     HeaderMap, Request, Response, StatusCode,
-    body::{Body, Bytes, Frame},
+    body::{Body, Bytes, Frame, Incoming},
     client, header,
     header::{HeaderName, HeaderValue},
     server,
@@ -54,8 +54,26 @@ pub(super) async fn relay(
     Ok(())
 }
 
+/// Sends a request as it is, on a connection of its own.
+pub(super) async fn exchange_with<B>(
+    app: SocketAddr,
+    request: Request<B>,
+) -> io::Result<Response<Incoming>>
+where
+    B: Body<Data = Bytes, Error: Into<Box<dyn Error + Send + Sync>>> + Send + 'static,
+{
+    let stream = TcpStream::connect(app).await?;
+    stream.set_nodelay(true).ok();
+    let mut builder = client::conn::http1::Builder::new();
+    let handshake = builder.preserve_header_case(true).handshake(TokioIo::new(stream)).await;
+    let (mut sender, connection) = handshake.map_err(io::Error::other)?;
+    // It ends with the response's body.
+    tokio::spawn(connection.with_upgrades());
+    sender.send_request(request).await.map_err(io::Error::other)
+}
+
 /// Carries another protocol, such as WebSocket, until both sides have closed.
-async fn tunnel(client: OnUpgrade, app: OnUpgrade) {
+pub(super) async fn tunnel(client: OnUpgrade, app: OnUpgrade) {
     if let (Ok(client), Ok(app)) = tokio::join!(client, app) {
         copy_bidirectional(&mut TokioIo::new(client), &mut TokioIo::new(app)).await.ok();
     }
@@ -76,7 +94,7 @@ pub(crate) async fn send<B>(
     slot: Slot,
     app: SocketAddr,
     mut request: Request<B>,
-) -> io::Result<Response<impl Body<Data = Bytes, Error = hyper::Error>>>
+) -> io::Result<Response<impl Body<Data = Bytes, Error = hyper::Error> + use<B>>>
 where
     B: Body<Data = Bytes, Error: Into<Box<dyn Error + Send + Sync>>> + Send + 'static,
 {
@@ -103,17 +121,7 @@ where
     };
     // A handshake says nothing about the operation, so its command's output is compared instead.
     let ticket = if is_upgrade { None } else { gate.begin_exchange(exchange) };
-    let response = async {
-        let stream = TcpStream::connect(app).await?;
-        stream.set_nodelay(true).ok();
-        let mut builder = client::conn::http1::Builder::new();
-        let handshake = builder.preserve_header_case(true).handshake(TokioIo::new(stream)).await;
-        let (mut sender, connection) = handshake.map_err(io::Error::other)?;
-        // It ends with the response's body.
-        tokio::spawn(connection.with_upgrades());
-        sender.send_request(request).await.map_err(io::Error::other)
-    };
-    let response = response
+    let response = exchange_with(app, request)
         .await
         .inspect_err(|_| gate.update_exchange(ticket, |exchange| exchange.is_dropped = true))?;
     gate.update_exchange(ticket, |exchange| {

@@ -1,5 +1,7 @@
 //! Puts a finding together: its harm, its steps, and what to do about it.
 
+use std::collections::BTreeSet;
+
 use crate::app::{
     diagnosis::{
         explanation::{Anomaly, Candidate, Explanation, FixResult, Trial},
@@ -84,6 +86,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
         fix: explanation.map(|explanation| fix(finding, explanation, cast)),
         ignore: Some(ignore).filter(|it| !it.is_empty() && can_ignore),
         replay: cast.replay(&run.plan, run.fault).map(|it| it.to_string()),
+        only: cast.project.recording.as_ref().map(|_| Vec::from_iter(cast.routes()).join(",")),
         schedule_number: finding.schedule_number,
         source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
         guide: guide(harm.verdict, explanation.map(|it| it.anomaly), is_exclusive),

@@ -12,9 +12,10 @@ use crate::{
             gravity::Tier,
             verdict::{Severity, Verdict},
         },
+        recording::summary::{LeftOut, RecordingSummary},
         run::step::StepIndex,
     },
-    engine::text::list,
+    engine::{flags::shell_words, text::list},
 };
 
 use locklab_report::counted;
@@ -43,6 +44,8 @@ pub(super) struct Content {
     pub accepted: Vec<AcceptedContent>,
     /// The entries of the accepted file that a complete search has not found.
     pub outdated: Vec<OutdatedContent>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recording: Option<RecordingSummary>,
     pub pairs: Vec<PairContent>,
     /// Of the pairs that have not failed.
     #[serde(flatten)]
@@ -67,6 +70,34 @@ pub(super) struct OutdatedContent {
 }
 
 impl Content {
+    /// What was recorded, checked, merged and left out, each with its heading.
+    pub(super) fn recording_lines(&self) -> Vec<(&'static str, String)> {
+        let Some(recording) = &self.recording else { return Vec::new() };
+        let mut counts = format!(
+            "{}, of which {} changed something. {} checked",
+            counted(recording.requests as u64, "request", "requests"),
+            recording.writing,
+            recording.checked.len()
+        );
+        let left_out = recording.left_out.iter().map(|left_out| left_out.count).sum();
+        for (count, text) in [
+            (recording.merged, "merged with one of the same route and statements"),
+            (recording.filtered, "not selected by --only"),
+            (left_out, "left out"),
+        ] {
+            counts.extend((count > 0).then(|| format!(", {count} {text}")));
+        }
+        let mut lines = vec![("Recorded", counts)];
+        lines.extend(
+            recording.left_out.iter().map(|LeftOut { request, reason, .. }| {
+                ("Left out", format!("{request}: {reason}"))
+            }),
+        );
+        let invalid = counted(recording.invalid_pairs as u64, "pair", "pairs");
+        lines.extend((recording.invalid_pairs > 0).then(|| ("Not applicable", format!("{invalid} of different requests, in which one is refused in the state of the other"))));
+        lines
+    }
+
     /// What there is to say about accepted findings, each with its heading.
     pub(super) fn accepted_lines(&self) -> impl Iterator<Item = (&'static str, String)> {
         let accepted = self.accepted.iter().map(|finding| match finding.reason.as_deref() {
@@ -134,6 +165,8 @@ pub(super) struct FindingContent {
     /// The value of `--ignore` that hides the differences.
     pub ignore: Option<String>,
     pub replay: Option<String>,
+    /// The value of `--only` that checks a finding of a recording again.
+    pub only: Option<String>,
     /// The number of the schedule that showed it.
     pub schedule_number: usize,
     /// How to get source lines, if there are none.
@@ -157,6 +190,13 @@ pub(super) struct DependencyContent {
 }
 
 impl FindingContent {
+    /// The flag that runs it again.
+    pub(super) fn replay_flag(&self) -> Option<String> {
+        let only =
+            self.only.as_ref().map(|routes| format!("--only {}", shell_words(&[routes.into()])));
+        self.replay.as_ref().map(|schedule| format!("--replay {schedule}")).or(only)
+    }
+
     /// The other pairs with this cause, as a sentence.
     pub(super) fn other_pairs(&self) -> Option<String> {
         let others: Vec<String> =
@@ -265,6 +305,10 @@ impl PairContent {
     pub(super) fn name(&self) -> String {
         match (&self.operations, self.is_retry) {
             (Some([name, _]), true) => format!("{name}, retried"),
+            // Only the name of a recorded request has a space, and is too long to repeat.
+            (Some([name, other]), false) if name == other && name.contains(' ') => {
+                format!("{name}, twice")
+            }
             (Some(names), false) => names.join(" + "),
             (None, true) => "retried".to_owned(),
             (None, false) => "twice at once".to_owned(),

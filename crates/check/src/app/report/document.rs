@@ -6,7 +6,7 @@ use crate::app::{
     project::settings::Project,
     report::{
         content::{Caveats, Conclusion, Content},
-        headline, html, json_parts, junit_and_annotations, scope,
+        headline, html, json_parts, junit_and_annotations, masking, scope,
         terminal::{self, Verbosity},
     },
     search::findings::CheckResult,
@@ -29,7 +29,8 @@ pub struct AppReport {
 
 impl AppReport {
     pub(crate) fn of(check: &CheckResult<'_>) -> Self {
-        let content = headline::content(check);
+        let mut content = headline::content(check);
+        masking::mask(&mut content, check.project);
         let versions =
             [check.project.db.into(), "redis"].into_iter().zip(check.testbed.versions.clone());
         let report = Report {
@@ -75,17 +76,20 @@ impl AppReport {
 }
 
 pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
-    let content = Content {
+    let reason = &project.map_or_else(|| reason.to_owned(), |project| project.mask(reason));
+    let mut content = Content {
         result: Conclusion::Inconclusive,
         headline: "Inconclusive. The application cannot be checked.".to_owned(),
         reason: Some(reason.to_owned()),
         findings: Vec::new(),
+        recording: None,
         accepted: Vec::new(),
         outdated: Vec::new(),
         pairs: Vec::new(),
         caveats: Caveats::default(),
         facts: project.map(scope::commands).unwrap_or_default(),
     };
+    project.into_iter().for_each(|project| masking::mask(&mut content, project));
     let parts = json_parts::unchecked(project, reason, &content.facts);
     let report = Report { answer: Some(content.headline.clone()), parts, ..Report::new(NAME) };
     AppReport { report, content, shows_details: false }

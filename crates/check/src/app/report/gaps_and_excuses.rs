@@ -10,6 +10,7 @@ use crate::{
             excuse::Excuse,
             gap::{Gap, Gaps},
         },
+        recording::summary::RecordingSummary,
         report::content::Tally,
         search::findings::{CheckResult, PairResult},
     },
@@ -32,6 +33,27 @@ pub(super) fn gaps(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Vec<Ta
     gaps.into_iter().map(tally).collect()
 }
 
+/// The gaps of a recording, which belong to no pair.
+pub(super) fn gaps_of_recording(recording: &RecordingSummary) -> Vec<Tally<Gap>> {
+    let requests =
+        recording.left_out.iter().map(|left_out| left_out.request.clone()).collect::<BTreeSet<_>>();
+    let gaps = [
+        (Gap::RequestLeftOut, requests.len(), requests),
+        (Gap::PairLeftOut, recording.unreached_pairs, BTreeSet::new()),
+        (
+            Gap::BackgroundWork,
+            recording.background_tables.len(),
+            recording.background_tables.clone(),
+        ),
+    ];
+    let tally = |(id, count, subjects)| Tally {
+        id,
+        count,
+        text: describe(id, count, Vec::from_iter(subjects), &[]),
+    };
+    gaps.into_iter().filter(|(_, count, _)| *count > 0).map(tally).collect()
+}
+
 /// A clause that can follow "but".
 fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<'_>]) -> String {
     let pauses = counted(count as u64, "schedule with one pause", "schedules with one pause");
@@ -45,6 +67,14 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
         Gap::FaultMissed => format!("{faults} could not be injected, or got no response"),
         Gap::Procedure => format!("no pause is possible inside `{first}`"),
         Gap::OverlappingJobs => format!("one worker ran two jobs at once, at `{first}`"),
+        Gap::RequestLeftOut => format!("Locklab could not check {subjects}"),
+        Gap::PairLeftOut => format!(
+            "the check ended before {}",
+            counted(count as u64, "pair of different requests", "pairs of different requests")
+        ),
+        Gap::BackgroundWork => {
+            format!("work in the background writes {subjects}, which is not compared")
+        }
         Gap::DelayedJob => format!("a delayed job in {subjects} never ran"),
         Gap::BackgroundStatement => format!(
             "a statement on {subjects} was never paused, because the idle application repeats it"
@@ -68,6 +98,11 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
         Gap::UnseenResponses => {
             "Locklab saw no response, so a 500 counts as a refusal (send requests to $APP_URL)"
                 .to_owned()
+        }
+        Gap::UnclearSuccess
+            if pairs.iter().any(|pair| pair.baseline.cast.project.recording.is_some()) =>
+        {
+            format!("a redirect to {subjects} may be a success or a refusal")
         }
         Gap::UnclearSuccess => format!(
             "a redirect to {subjects} may be a success or a refusal (tell them apart with the operation's key `success`)"

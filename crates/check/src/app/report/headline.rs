@@ -55,11 +55,17 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
             it.reason.clone()?
         })
     });
-    let reason = check.aborted.clone().or(doubt);
+    let failure = check.recording.as_ref().and_then(|recording| recording.failure.clone());
+    let reason = check.aborted.clone().or(failure).or(doubt);
     let failure = findings.first().filter(|it| it.severity == Severity::Failure);
     let passing =
         check.pairs.iter().filter(|pair| pair.skip.is_none() && pair.failures().next().is_none());
-    let caveats = caveats(check, &passing.collect::<Vec<_>>());
+    let mut caveats = caveats(check, &passing.collect::<Vec<_>>());
+    caveats.gaps.extend(check.recording.iter().flat_map(gaps_and_excuses::gaps_of_recording));
+    let strict_gap =
+        caveats.gaps.first().filter(|_| check.project.is_strict && check.recording.is_some());
+    let reason =
+        reason.or_else(|| Some(format!("{}, which --strict does not accept", strict_gap?.text)));
     let (result, headline) = match (failure, &reason) {
         (Some(failure), _) => (Conclusion::Fail, failure.title.clone()),
         (None, Some(_)) => (Conclusion::Inconclusive, inconclusive_line(check, &caveats)),
@@ -73,6 +79,7 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         findings,
         accepted,
         outdated,
+        recording: check.recording.clone(),
         pairs,
         caveats,
         facts: scope::facts(check),
@@ -260,7 +267,9 @@ fn inconclusive_line(check: &CheckResult<'_>, caveats: &Caveats) -> String {
 fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Caveats) -> String {
     let pairs: Vec<&PairResult<'_>> = check.pairs.iter().collect();
     let is_complete =
-        pairs.iter().flat_map(|pair| pair.missing_schedules()).all(|(_, count)| count == 0);
+        check.recording.as_ref().is_none_or(|recording| {
+            recording.left_out.is_empty() && recording.unreached_pairs == 0
+        }) && pairs.iter().flat_map(|pair| pair.missing_schedules()).all(|(_, count)| count == 0);
     let mut warnings: Vec<String> = findings
         .iter()
         .filter(|it| it.severity == Severity::Warning)

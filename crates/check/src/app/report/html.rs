@@ -43,6 +43,12 @@ pub(super) fn render(content: &Content) -> Markup {
         @if let Some(reason) = content.reason.as_ref().filter(|_| content.result == Conclusion::Fail) {
             section.part.panel { h2 { "Not everything was checked" } pre.output { (reason) } }
         }
+        @if content.recording.is_some() {
+            section.part.panel {
+                h2 { "Recording" }
+                dl.facts { @for (heading, text) in content.recording_lines() { dt { (heading) } dd { (text) } } }
+            }
+        }
         @if content.caveats.lines().next().is_some() {
             section.part.panel {
                 h2 { "Gaps and excuses" }
@@ -101,7 +107,7 @@ fn finding(finding: &FindingContent, number: usize) -> Markup {
                 @if let Some(ignore) = &finding.ignore {
                     dt { "If harmless" } dd { code { "--ignore " (shell_words(&[OsString::from(ignore)])) } }
                 }
-                @if let Some(replay) = &finding.replay { dt { "Replay" } dd { code { "--replay " (replay) } } }
+                @if let Some(flag) = finding.replay_flag() { dt { "Replay" } dd { code { (flag) } } }
             }
             @for excerpt in &finding.excerpts {
                 details open { summary { (excerpt.title) } pre.output { (excerpt.lines.join("\n")) } }

@@ -159,7 +159,8 @@ fn scope(project: Option<&Project>, facts: &[Fact]) -> Part {
     let rows = facts.iter().map(|it| vec![it.name.to_owned(), it.text.clone()]);
     let mut part = Part::new("Scope");
     part.table("What was checked", &["property", "value"], rows.collect());
-    let command = project.and_then(|it| it.operations().first()).map(|it| it.action.display());
+    let command = project
+        .and_then(|project| Some(project.mask(&project.operations().first()?.action.display())));
     part.evidence.push(json!({ "command": command.unwrap_or_default() }));
     part
 }

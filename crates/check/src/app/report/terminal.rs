@@ -8,7 +8,9 @@ use textwrap::{Options, WordSeparator, WordSplitter, WrapAlgorithm};
 use crate::{
     app::{
         judge::verdict::{Severity, Verdict},
-        report::content::{Conclusion, Content, Excerpt, Fact, FindingContent, Line, REFUSED},
+        report::content::{
+            Conclusion, Content, Excerpt, Fact, FindingContent, Line, PairContent, REFUSED,
+        },
     },
     engine::{
         flags::shell_words,
@@ -216,7 +218,7 @@ impl Writer {
         }
         ignore.iter().filter(|_| !is_ignore_first).for_each(|it| self.verbatim(it));
         finding.source_hint.iter().for_each(|it| self.paragraph(0, it, Style::new()));
-        finding.replay.iter().for_each(|it| self.verbatim(&format!("Replay: add --replay {it}")));
+        finding.replay_flag().iter().for_each(|flag| self.verbatim(&format!("Replay: add {flag}")));
         true
     }
 
@@ -330,6 +332,9 @@ impl Writer {
             return;
         }
         self.blank();
+        for (heading, text) in content.recording_lines() {
+            self.wrapped(0, INDENT, &format!("{heading}: {text}."), Style::new());
+        }
         // The first line of a pass has named the gaps.
         let named = if content.result == Conclusion::Pass { content.caveats.gaps.len() } else { 0 };
         for (heading, text) in content.caveats.lines().skip(named) {
@@ -367,19 +372,39 @@ impl Writer {
         if !content.pairs.iter().any(|it| it.operations.is_some()) {
             return;
         }
-        let rows =
-            content.pairs.iter().map(|it| [it.name(), it.schedules().to_string(), it.summary()]);
+        // A recording has hundreds of pairs of different requests.
+        let is_routine = |pair: &&PairContent| {
+            let is_mixed = pair.operations.as_ref().is_some_and(|[one, other]| one != other);
+            content.recording.is_some()
+                && is_mixed
+                && matches!(pair.result, Conclusion::Pass | Conclusion::Skipped)
+                && self.verbosity != Verbosity::Details
+        };
+        let (routine, listed): (Vec<&PairContent>, Vec<&PairContent>) =
+            content.pairs.iter().partition(is_routine);
+        let rows = listed.iter().map(|it| [it.name(), it.schedules().to_string(), it.summary()]);
         let rows: Vec<[String; 3]> =
             [["Pair", "Schedules", "Result"].map(str::to_owned)].into_iter().chain(rows).collect();
-        let width = rows.iter().map(|[name, ..]| name.chars().count()).max().unwrap_or_default();
+        let lengths = rows.iter().map(|[name, ..]| name.chars().count());
+        let width = lengths.filter(|length| *length <= self.width / 2).max().unwrap_or_default();
         self.blank();
         for (number, [name, schedules, result]) in rows.iter().enumerate() {
             let style = if number == 0 { Style::new().bold() } else { Style::new() };
-            self.wrapped(
+            // A name that is too long for its column gets a line of its own.
+            let name = if name.chars().count() > width {
+                self.wrapped(0, INDENT, name, style);
+                ""
+            } else {
+                name
+            };
+            self.wrapped(0, width + 13, &format!("{name:width$}  {schedules:>9}  {result}"), style);
+        }
+        if !routine.is_empty() {
+            let count = counted(routine.len() as u64, "pair", "pairs");
+            self.paragraph(
                 0,
-                (width + 13).min(self.width / 2),
-                &format!("{name:width$}  {schedules:>9}  {result}"),
-                style,
+                &format!("No finding in {count} of different requests, which --details lists."),
+                Style::new(),
             );
         }
     }

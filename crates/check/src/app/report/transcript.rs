@@ -51,7 +51,13 @@ impl<'a> Transcript<'a> {
     }
 
     pub(super) fn actors(&self, cast: &Cast<'_>) -> Vec<String> {
-        self.slots.iter().map(|slot| cast.title(*slot)).collect()
+        // The heading of a column has its request, which would repeat the name of a recorded one.
+        self.slots
+            .iter()
+            .map(|slot| {
+                if cast.project.recording.is_some() { slot.to_string() } else { cast.title(*slot) }
+            })
+            .collect()
     }
 
     pub(super) fn schedule(&self) -> Vec<Line> {

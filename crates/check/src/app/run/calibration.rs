@@ -14,6 +14,8 @@ pub(crate) struct Calibration {
     pub background: Background,
     /// Why the applications are restarted for each run.
     pub restart_reason: Option<String>,
+    /// Whether a recorded request has work after its response, whose length only a watched run tells.
+    pub must_watch: bool,
     /// Whether commands send their requests through Locklab, which then sees the responses.
     pub is_relayed: bool,
     /// The Redis keys that earlier runs have set. They are compared also if a run leaves them alone.

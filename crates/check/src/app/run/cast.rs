@@ -139,12 +139,14 @@ impl<'a> Cast<'a> {
 
     /// The value of `--replay`, unless the run is an ordinary serial one.
     pub(crate) fn replay(&self, plan: &Plan, fault: Option<Fault>) -> Option<Replay> {
-        (self.is_retry || !plan.pauses.is_empty()).then(|| Replay {
-            operations: self.names(),
-            is_retry: self.is_retry,
-            first: plan.order[0],
-            pauses: plan.pauses.clone(),
-            fault,
-        })
+        ((self.is_retry || !plan.pauses.is_empty()) && self.project.recording.is_none()).then(
+            || Replay {
+                operations: self.names(),
+                is_retry: self.is_retry,
+                first: plan.order[0],
+                pauses: plan.pauses.clone(),
+                fault,
+            },
+        )
     }
 }

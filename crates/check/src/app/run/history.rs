@@ -1,6 +1,9 @@
 //! What happened in one run.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+};
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -15,13 +18,13 @@ use crate::{
         run::{
             exchange::{Call, Exchange},
             exit::Exit,
-            ids::{Role, Slot},
+            ids::{Position, Role, Slot},
             plan::{Fault, Pause, Plan, TracedStep},
             step::{Step, StepIndex, Tampering},
         },
         statement::{
-            catalog::Catalog, dialect::Dialect, footprint::Footprint, reply::Conflict,
-            sql_facts::Kind,
+            catalog::Catalog, dialect::Dialect, footprint::Footprint, parsed::Label,
+            reply::Conflict, sql_facts::Kind,
         },
         testbed::database::table::{self, Change},
     },
@@ -99,6 +102,44 @@ pub(crate) struct Run {
 }
 
 impl Run {
+    /// A recorded request, as a run of A alone.
+    pub(crate) fn of_recording(
+        steps: Vec<Step>,
+        exchanges: Vec<Exchange>,
+        changes: Vec<Change>,
+    ) -> Self {
+        let mut occurrences: BTreeMap<Label, usize> = BTreeMap::new();
+        let traced = |(index, step): (usize, &Step)| {
+            let label = step.statement.label();
+            let count = occurrences.entry(label).or_default();
+            let id = Pause { actor: Role::A, label, occurrence: mem::replace(count, *count + 1) };
+            (
+                TracedStep {
+                    id,
+                    position: Position(0),
+                    pauses_before: 0,
+                    footprint: Footprint::default(),
+                    is_uncontended: true,
+                },
+                StepIndex(index),
+            )
+        };
+        Self {
+            plan: Plan::serial(&[Role::A]),
+            fault: None,
+            trace: steps.iter().enumerate().map(traced).collect(),
+            steps,
+            events: Vec::new(),
+            reached: 0,
+            exchanges,
+            endings: BTreeMap::new(),
+            logs: BTreeMap::new(),
+            state: FinalState { changes, ..FinalState::default() },
+            outcome: Outcome::default(),
+            longest_sleep: Duration::ZERO,
+        }
+    }
+
     pub(crate) fn is_complete(&self) -> bool {
         self.reached == self.plan.pauses.len() + usize::from(self.fault.is_some())
     }

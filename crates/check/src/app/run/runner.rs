@@ -73,7 +73,9 @@ impl<'a> Runner<'a> {
     }
 
     pub(crate) async fn reset(&mut self, cast: &Cast<'_>) -> Measured<()> {
-        let _ = cast;
+        if let Some(request) = cast.operation(Role::A).recorded() {
+            self.testbed.go_to(request.checkpoint, &|table| self.ignored.has(table)).await?;
+        }
         let caches = self.calibration.restart_reason.is_some();
         let restarts = mem::replace(&mut self.has_cached_state, caches) || caches;
         Box::pin(self.testbed.reset(&|table| self.ignored.has(table), restarts)).await

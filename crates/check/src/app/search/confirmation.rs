@@ -7,6 +7,7 @@ use tokio::time::{self, Duration};
 
 use crate::{
     app::{
+        diagnosis::{anomaly, explanation::Anomaly},
         judge::{
             baseline::{Baseline, Known},
             comparison::clock::{self, Clock},
@@ -23,6 +24,7 @@ use crate::{
             runner::Runner,
         },
         search::serial_runs::{self, sample},
+        statement::reply::Conflict,
         waits,
     },
     engine::inconclusive::{Measured, inconclusive},
@@ -30,6 +32,8 @@ use crate::{
 
 /// How often the serial orders are repeated if chance decides their outcomes.
 const CHANCE_SAMPLES: usize = 24;
+/// The same for a recording, whose many pairs share five minutes.
+const RECORDED_CHANCE_SAMPLES: usize = 9;
 /// With more kinds of outcome for one order, the next kind proves nothing.
 const OUTCOMES_MAX: usize = 8;
 /// Without a clock, chance or a worker: how many runs a confirmation takes, and how many of them
@@ -67,7 +71,9 @@ pub(super) async fn investigate(
         }
     }
     let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
-    if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::Invariant) {
+    if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::Invariant)
+        && !is_lost_insert(baseline, &suspect, run)
+    {
         let is_suspect = |baseline: &Baseline<'_>| worst(baseline).is_some();
         let is_enclosed = !baseline.is_clock_free();
         if is_enclosed {
@@ -100,6 +106,16 @@ pub(super) async fn investigate(
     }
     *has_late_job = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
     Ok(())
+}
+
+/// Whether an error follows a violated constraint, although the operation had looked for the row
+/// that the other one then wrote. Neither a clock nor chance explains that.
+fn is_lost_insert(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {
+    harm.verdict == Verdict::Error
+        && run.conflicts().contains(&Conflict::Constraint)
+        && anomaly::diagnose(harm, run, baseline)
+            .explanation
+            .is_some_and(|explanation| explanation.anomaly == Anomaly::MissingRow)
 }
 
 /// Runs each operation that failed alone, with the delays that the pauses have caused it.
@@ -190,7 +206,12 @@ async fn repeat_serial_runs(
         }
     }
     let plans = if is_retry { vec![nearest] } else { vec![nearest, &own, &mirrored] };
-    for plan in plans.into_iter().cycle().take(CHANCE_SAMPLES) {
+    let samples = if baseline.cast.project.recording.is_some() {
+        RECORDED_CHANCE_SAMPLES
+    } else {
+        CHANCE_SAMPLES
+    };
+    for plan in plans.into_iter().cycle().take(samples) {
         if !baseline.judge.depends_on_chance() || !is_suspect(baseline) {
             break;
         }

@@ -31,6 +31,7 @@ use crate::app::{
         operation::Operation,
         settings::Project,
     },
+    recording::summary::RecordingSummary,
     run::{calibration::Calibration, cast::Cast, history::Run, ids::Role},
     search::explorer::{Coverage, Shard},
     statement::{parsed::Label, reply::Conflict, sql_facts::Interior},
@@ -53,6 +54,7 @@ pub(crate) struct CheckResult<'a> {
     pub unchecked: Vec<(Cast<'a>, String)>,
     /// The pairs that need no run, because their operations share nothing.
     pub independent: Vec<Cast<'a>>,
+    pub recording: Option<RecordingSummary>,
     /// Why the search did not come to its end.
     pub aborted: Option<String>,
     /// When the check began, in the format of RFC 3339.
@@ -266,6 +268,8 @@ pub(crate) enum Skip {
     Refused,
     #[strum(to_string = "neither changes anything")]
     ReadOnly,
+    #[strum(to_string = "--time was up")]
+    OutOfTime,
 }
 
 /// How far the search of a pair has come.

@@ -1,12 +1,12 @@
 //! Begins the search of a pair, with as few serial runs as the pairs before it allow.
 
-use std::{collections::BTreeSet, ptr};
+use std::{collections::BTreeSet, mem, ptr};
 
 use futures_util::future::try_join_all;
 
 use crate::{
     app::{
-        judge::baseline::Baseline,
+        judge::{baseline::Baseline, success},
         run::{
             actors::Conditions, calibration::Calibration, cast::Cast, history::Run, ids::Role,
             runner::Runner,
@@ -40,7 +40,26 @@ pub(super) async fn measure<'a>(
         result.pairs.iter().find(is_own).filter(|_| !cast.has_one_operation())
     });
     let mut known = None;
-    if let [Some(first), Some(second)] = own {
+    if let Some(visitor) = cast.operation(Role::B).recorded() {
+        runner.calibration = own
+            .into_iter()
+            .flatten()
+            .fold(learned.unwrap_or_default(), |known, pair| known.with(&pair.calibration));
+        if !cast.has_one_operation()
+            && !success::is_replayed(
+                visitor,
+                &runner.run(cast, &cast.alone(Role::B)).await?,
+                Role::B,
+                &runner.ignored,
+            )
+        {
+            result.recording.iter_mut().for_each(|recording| recording.invalid_pairs += 1);
+            return Ok(None);
+        }
+        if !mem::take(&mut runner.calibration.must_watch) || !cast.has_one_operation() {
+            known = serial_runs::measure_known(runner, cast.clone(), [true; 2]).await?;
+        }
+    } else if let [Some(first), Some(second)] = own {
         if context.project.invariants.is_empty()
             && !footprint(first).conflicts_with(&footprint(second))
         {

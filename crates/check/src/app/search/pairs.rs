@@ -11,12 +11,13 @@ use crate::{
         judge::verdict::Severity,
         project::settings::Project,
         run::{
+            calibration::Calibration,
             cast::Cast,
             ids::{Role, Slot},
             runner::Runner,
         },
         search::{
-            findings::{CheckResult, OUT_OF_TIME, PairResult, TestbedFacts},
+            findings::{CheckResult, OUT_OF_TIME, PairResult, Skip, TestbedFacts},
             measurement,
             schedules::{Announce, Phase, Search},
             turns::{Turn, Turns},
@@ -71,19 +72,32 @@ impl<'a> Check<'a> {
             pairs: Vec::new(),
             unchecked: Vec::new(),
             independent: Vec::new(),
+            recording: None,
             aborted: None,
             timestamp,
             testbed: TestbedFacts::default(),
         };
         let mut check = Self { context, runners, result, turns: Turns::default(), count: 0 };
-        casts(context.project).into_iter().for_each(|cast| check.add(cast, 0));
+        casts(context.project).into_iter().for_each(|cast| check.add(cast, 0, None));
         Ok(check)
     }
 
     /// Adds a pair that gets its first turn in this round.
-    pub(crate) fn add(&mut self, cast: Cast<'a>, round: usize) {
+    pub(crate) fn add(&mut self, cast: Cast<'a>, round: usize, calibration: Option<Calibration>) {
         self.count += 1;
-        self.turns.add(cast, round);
+        self.turns.add(cast, round, calibration);
+    }
+
+    /// Forgets every pair.
+    pub(super) fn clear(&mut self) {
+        self.count = 0;
+        self.result.pairs.clear();
+        self.result.unchecked.clear();
+        self.result.aborted = None;
+        if let Some(recording) = &mut self.result.recording {
+            recording.invalid_pairs = 0;
+            recording.unreached_pairs = 0;
+        }
     }
 
     /// The result so far.
@@ -121,26 +135,39 @@ impl<'a> Check<'a> {
         let context = self.context;
         context.start_clock();
         context.within_time(Box::pin(self.take_turns(announce))).await.transpose()?;
-        if self.turns.iter().len() == 0 {
+        if self.turns.iter().len() == 0 && self.result.recording.is_none() {
             return self.require_evidence().await;
         }
         while let Some(Turn { cast, pair, .. }) = self.turns.remove() {
-            let reason = match pair
-                .map(|pair| &mut self.result.pairs[pair])
-                .filter(|pair| pair.schedules() > 0)
-            {
+            let reason = match pair.filter(|pair| self.result.pairs[*pair].schedules() > 0) {
                 Some(pair) => {
+                    let pair = &mut self.result.pairs[pair];
                     pair.progress.is_out_of_time = true;
                     pair.progress.is_unfinished = false;
                     pair.progress.has_suspect.then_some(
                         "--time was up before its last schedule was judged. Raise --time",
                     )
                 }
+                None if self.count_unreached(&cast, pair) => None,
                 None => Some(OUT_OF_TIME),
             };
             self.result.unchecked.extend(reason.map(|reason| (cast, reason.to_owned())));
         }
         Ok(())
+    }
+
+    /// A recording has too many pairs of different requests to give each a row. Returns whether this
+    /// pair is one of them.
+    fn count_unreached(&mut self, cast: &Cast<'_>, pair: Option<usize>) -> bool {
+        let Some(recording) = self.result.recording.as_mut().filter(|_| !cast.has_one_operation())
+        else {
+            return false;
+        };
+        recording.unreached_pairs += 1;
+        if let Some(pair) = pair {
+            self.result.pairs[pair].skip = Some(Skip::OutOfTime);
+        }
+        true
     }
 
     /// When the search must end, so that the failures can still be diagnosed.
@@ -200,7 +227,9 @@ impl<'a> Check<'a> {
             // What stops the very first turn is mostly wrong with the whole project.
             let is_first = self.result.pairs.len() == usize::from(turn.pair.is_some())
                 && self.result.unchecked.is_empty();
-            if is_first || had_undo_log != self.context.copy_reason().is_none() {
+            if is_first && self.result.recording.is_none()
+                || had_undo_log != self.context.copy_reason().is_none()
+            {
                 return inconclusive(reason);
             }
             self.result.unchecked.extend(self.turns.remove().map(|turn| (turn.cast, reason)));
@@ -360,11 +389,11 @@ impl<'a> Check<'a> {
     /// Ends the search early. The pairs that it has not reached get a row in the report too.
     pub(crate) fn abort(&mut self, reason: String) {
         while let Some(turn) = self.turns.remove() {
-            self.result.unchecked.extend(
-                turn.pair
-                    .is_none()
-                    .then(|| (turn.cast, "the check ended before this pair".to_owned())),
-            );
+            if turn.pair.is_none() && !self.count_unreached(&turn.cast, None) {
+                self.result
+                    .unchecked
+                    .push((turn.cast, "the check ended before this pair".to_owned()));
+            }
         }
         self.result.aborted = Some(reason);
     }

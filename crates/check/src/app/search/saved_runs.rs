@@ -124,6 +124,7 @@ impl SavedResult {
             pairs: pairs.into_iter().map(judge_pair).collect(),
             unchecked: unchecked.into_iter().map(|(it, reason)| (cast(it), reason)).collect(),
             independent: independent.into_iter().map(cast).collect(),
+            recording: None,
             aborted,
             timestamp: String::new(),
             testbed,

@@ -21,7 +21,7 @@ pub(super) struct Turn<'a> {
     pub pair: Option<usize>,
     /// `None` while it has no valid serial runs.
     pub phase: Option<Phase>,
-    /// What it had learned when it had to start over.
+    /// What is known before it is measured: from a recording, or from before it had to start over.
     pub calibration: Option<Calibration>,
     /// How often it has started over.
     pub restarts: usize,
@@ -42,12 +42,12 @@ pub(super) struct Turns<'a>(VecDeque<Turn<'a>>);
 
 impl<'a> Turns<'a> {
     /// Adds a pair that gets its first turn in this round.
-    pub(super) fn add(&mut self, cast: Cast<'a>, round: usize) {
+    pub(super) fn add(&mut self, cast: Cast<'a>, round: usize, calibration: Option<Calibration>) {
         self.0.push_back(Turn {
             cast,
             pair: None,
             phase: None,
-            calibration: None,
+            calibration,
             restarts: 0,
             remaining: 0,
             round,

@@ -35,21 +35,24 @@ impl Execution {
         slot: Slot,
         app: SocketAddr,
     ) -> Measured<Self> {
-        let template = match action {
+        let request = match action {
             Action::Program(words) => return commands.spawn(words, identity).map(Self::Command),
             Action::Script(script) => {
                 return commands.spawn_shell(script, identity).map(Self::Command);
             }
-            Action::Request(template) => template,
+            Action::Recorded(request) => request.build(),
+            Action::Request(template) => {
+                let token = identity.token.as_deref().unwrap_or_default();
+                template.build(Placeholders { buyer: identity.buyer, token }, app).map_err(
+                    |error| {
+                        Inconclusive(format!(
+                            "cannot send {}: {error}. Check the last line that `prepare` prints",
+                            action.display()
+                        ))
+                    },
+                )?
+            }
         };
-        let token = identity.token.as_deref().unwrap_or_default();
-        let request = template.build(Placeholders { buyer: identity.buyer, token }, app);
-        let request = request.map_err(|error| {
-            Inconclusive(format!(
-                "cannot send {}: {error}. Check the last line that `prepare` prints",
-                action.display()
-            ))
-        })?;
         let has_succeeded = Arc::default();
         let task = tokio::spawn(send(
             commands.gate.clone(),

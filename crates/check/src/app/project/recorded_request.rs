@@ -1,0 +1,52 @@
+//! A request that a client has made, with the state and the response that it had.
+
+use std::fmt;
+
+use http_body_util::Full;
+use hyper::{HeaderMap, Method, Request, Uri, body::Bytes, header};
+
+use crate::engine::text::shorten;
+
+/// Identifies a state of the database, Redis and the files during a recording.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct CheckpointId(pub usize);
+
+#[derive(Clone, Default)]
+pub(crate) struct RecordedRequest {
+    /// For example, `POST /orders/*/pay`.
+    pub route: String,
+    pub method: Method,
+    pub uri: Uri,
+    pub headers: HeaderMap,
+    pub body: Bytes,
+    /// The state right before it.
+    pub checkpoint: CheckpointId,
+    pub status: u16,
+    pub location: Option<String>,
+}
+
+/// Without its headers and its body, which hold secrets.
+impl fmt::Debug for RecordedRequest {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(&self.route)
+    }
+}
+
+impl RecordedRequest {
+    pub(crate) fn line(&self) -> String {
+        shorten(&format!("{} {}", self.method, self.uri), 200)
+    }
+
+    /// The same request again. A body that came in chunks is sent whole.
+    pub(crate) fn build(&self) -> Request<Full<Bytes>> {
+        let mut request = Request::new(Full::new(self.body.clone()));
+        *request.method_mut() = self.method.clone();
+        *request.uri_mut() = self.uri.clone();
+        let headers = request.headers_mut();
+        headers.clone_from(&self.headers);
+        if headers.remove(header::TRANSFER_ENCODING).is_some() {
+            headers.insert(header::CONTENT_LENGTH, self.body.len().into());
+        }
+        request
+    }
+}

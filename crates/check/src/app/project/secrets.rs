@@ -1,0 +1,211 @@
+//! The passwords, cookies and tokens of recorded requests, which no report may show.
+
+use std::{
+    collections::{BTreeSet, HashSet},
+    mem,
+};
+
+use base64::prelude::{BASE64_STANDARD, Engine};
+use hyper::{HeaderMap, Uri, header};
+use percent_encoding::percent_decode;
+use serde_json::Value;
+
+/// A report shortens values, so any piece of a secret with this many bytes is masked.
+const PIECE: usize = 8;
+const PIECES_MAX: usize = 2_000_000;
+/// A shorter password is masked as a whole word. A shorter cookie is no secret.
+const WORDS_MAX: usize = 1_000;
+/// How much of a body is searched, from its start and from its end.
+const SEARCHED_MAX: usize = 1 << 20;
+/// Parts of the names of fields and headers that hold a secret.
+const SECRET_NAMES: [&str; 11] = [
+    "api-key",
+    "api_key",
+    "apikey",
+    "authorization",
+    "csrf",
+    "pass",
+    "pwd",
+    "retype",
+    "secret",
+    "token",
+    "xsrf",
+];
+const MASK: &str = "***";
+
+#[derive(Debug, Default)]
+pub(crate) struct Secrets {
+    pieces: HashSet<[u8; PIECE]>,
+    words: BTreeSet<String>,
+}
+
+impl Secrets {
+    pub(crate) fn add_request(&mut self, uri: &Uri, headers: &HeaderMap, body: &[u8]) {
+        for (name, value) in headers {
+            let value = String::from_utf8_lossy(value.as_bytes());
+            if name == header::COOKIE {
+                let values = value.split(';').filter_map(|cookie| Some(cookie.split_once('=')?.1));
+                values
+                    .filter(|value| value.len() >= PIECE)
+                    .for_each(|value| self.add_cookie(value));
+            } else if is_secret_name(name.as_str()) {
+                let credentials = value.rsplit(' ').next().unwrap_or_default();
+                let basic = BASE64_STANDARD
+                    .decode(credentials)
+                    .ok()
+                    .and_then(|bytes| String::from_utf8(bytes).ok());
+                basic
+                    .iter()
+                    .filter_map(|login| login.split_once(':'))
+                    .for_each(|(_, password)| self.add(password));
+                self.add(credentials);
+            }
+        }
+        self.add_form(uri.query().unwrap_or_default().as_bytes());
+        let content_type = headers
+            .get(header::CONTENT_TYPE)
+            .and_then(|value| value.to_str().ok())
+            .unwrap_or_default();
+        let start = &body[..body.len().min(SEARCHED_MAX)];
+        if content_type.starts_with("multipart/") {
+            self.add_parts(start);
+            self.add_parts(&body[body.len().saturating_sub(SEARCHED_MAX).max(start.len())..]);
+        } else if let Ok(json) = serde_json::from_slice(start) {
+            self.add_json(&json, false);
+        } else {
+            self.add_form(start);
+        }
+    }
+
+    /// A cookie may also hold a message or a path, whose words are no secret.
+    fn add_cookie(&mut self, value: &str) {
+        let decoded = percent_decode(value.as_bytes()).decode_utf8_lossy();
+        let words: Vec<&str> = decoded.split([' ', '+', '/']).collect();
+        let is_random = |word: &&str| {
+            word.len() >= 2 * PIECE
+                || word.len() >= PIECE && word.contains(|it: char| it.is_ascii_digit())
+        };
+        let random: usize = words.iter().copied().filter(is_random).map(str::len).sum();
+        if words.len() == 1 || 2 * random > decoded.len() {
+            self.add(value);
+        } else {
+            words.into_iter().filter(is_random).for_each(|word| self.add(word));
+        }
+    }
+
+    fn add_form(&mut self, form: &[u8]) {
+        form_urlencoded::parse(form)
+            .filter(|(name, _)| is_secret_name(name))
+            .for_each(|(_, value)| self.add(&value));
+    }
+
+    fn add_parts(&mut self, body: &[u8]) {
+        for part in String::from_utf8_lossy(body).split("; name=\"").skip(1) {
+            let Some((head, content)) = part.split_once("\r\n\r\n") else { continue };
+            if is_secret_name(head.split('"').next().unwrap_or_default())
+                && !head.contains("filename=")
+            {
+                self.add(content.split("\r\n").next().unwrap_or_default());
+            }
+        }
+    }
+
+    fn add_json(&mut self, json: &Value, is_secret: bool) {
+        match json {
+            Value::String(text) if is_secret => self.add(text),
+            Value::Array(items) => items.iter().for_each(|item| self.add_json(item, is_secret)),
+            Value::Object(members) => members.iter().for_each(|(name, member)| {
+                self.add_json(member, is_secret || is_secret_name(name));
+            }),
+            _ => {}
+        }
+    }
+
+    fn add(&mut self, secret: &str) {
+        let decoded = percent_decode(secret.as_bytes()).decode_utf8_lossy();
+        let encoded: String = form_urlencoded::byte_serialize(secret.as_bytes()).collect();
+        for form in [secret, &decoded, &encoded] {
+            let room = PIECES_MAX.saturating_sub(self.pieces.len());
+            self.pieces.extend(
+                form.as_bytes()
+                    .windows(PIECE)
+                    .filter_map(|piece| <[u8; PIECE]>::try_from(piece).ok())
+                    .take(room),
+            );
+        }
+        if (3..PIECE).contains(&secret.len()) && self.words.len() < WORDS_MAX {
+            self.words.insert(secret.to_owned());
+        }
+    }
+
+    pub(crate) fn mask(&self, text: &str) -> String {
+        let mut is_hidden = vec![false; text.len()];
+        for (start, _) in text
+            .as_bytes()
+            .windows(PIECE)
+            .enumerate()
+            .filter(|(_, piece)| self.pieces.contains(*piece))
+        {
+            is_hidden[start..start + PIECE].fill(true);
+        }
+        for (start, word) in self.words.iter().flat_map(|word| text.match_indices(word)) {
+            let end = start + word.len();
+            if !text[..start].ends_with(char::is_alphanumeric)
+                && !text[end..].starts_with(char::is_alphanumeric)
+            {
+                is_hidden[start..end].fill(true);
+            }
+        }
+        let mut masked = String::new();
+        let mut was_hidden = false;
+        for (index, character) in text.char_indices() {
+            match (is_hidden[index], mem::replace(&mut was_hidden, is_hidden[index])) {
+                (false, _) => masked.push(character),
+                (true, false) => masked += MASK,
+                (true, true) => {}
+            }
+        }
+        masked
+    }
+}
+
+fn is_secret_name(name: &str) -> bool {
+    let name = name.to_lowercase();
+    SECRET_NAMES.iter().any(|part| name.contains(part)) && !name.contains("passenger")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_secret_is_masked_wherever_it_was_sent_and_however_it_is_cut() {
+        let mut secrets = Secrets::default();
+        let mut add = |uri: &str, headers: &[(&'static str, &str)], body: &str| {
+            let headers = headers.iter().map(|(name, value)| {
+                (header::HeaderName::from_static(name), value.parse().unwrap())
+            });
+            secrets.add_request(&uri.parse().unwrap(), &headers.collect(), body.as_bytes());
+        };
+        add(
+            "/?access_token=query-0001",
+            &[
+                ("cookie", "lang=en; flash=An+ordinary+text; id=s%3Acookie-0002"),
+                ("authorization", "Basic YW5uOmh1bnRlcjI="),
+            ],
+            "user[password]=form+0003%21&title=ordinary+text",
+        );
+        add(
+            "/",
+            &[("authorization", "Bearer bearer-0004")],
+            r#"{"login": {"Password": "json-0005"}}"#,
+        );
+        add(
+            "/",
+            &[("content-type", "multipart/form-data; boundary=x")],
+            "--x\r\nContent-Disposition: form-data; name=\"pwd\"\r\n\r\npart-0006\r\n--x--",
+        );
+        let text = "query-0001 's:cookie-00…' hunter2 'form 0003!' bearer-0004 json-0005 part-0006 en ordinary text";
+        assert_eq!(secrets.mask(text), "*** '***…' *** '***' *** *** *** en ordinary text");
+    }
+}

@@ -1,0 +1,11 @@
+//! Records the requests of ordinary use, each with the state before it, and selects those that are
+//! worth checking.
+
+pub(crate) mod clients;
+mod queue;
+pub(crate) mod recorder;
+mod relayed_request;
+mod routes;
+mod row_use;
+pub(crate) mod selection;
+pub(crate) mod summary;

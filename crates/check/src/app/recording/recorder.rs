@@ -1,0 +1,340 @@
+//! Relays the requests of the clients one at a time, and keeps a checkpoint before each one that is
+//! to be checked.
+
+use std::{
+    collections::{BTreeSet, VecDeque},
+    mem,
+    net::SocketAddr,
+};
+
+use tokio::time::{self, Duration, Instant};
+
+use locklab_report::counted;
+
+use crate::{
+    app::{
+        project::{ignored_data::Ignored, settings::RecordingSettings},
+        proxy::{
+            idle_log::IdleStatement,
+            public_relay::{Arrival, PublicRelay},
+        },
+        recording::{
+            clients::Clients,
+            queue::Queue,
+            relayed_request::RelayedRequest,
+            selection::{Observed, Selection},
+        },
+        run::{history::Run, ids::Slot, runner::Runner, step::Step},
+        statement::{parsed::Label, sql_facts::Kind},
+        testbed::servers::Testbed,
+        waits,
+    },
+    engine::{flags::seconds, inconclusive::Measured, process_group::Process},
+};
+
+/// The recording ends after this many requests.
+const REQUESTS_MAX: usize = 20_000;
+/// How many requests that have yielded are kept open.
+const YIELDED_MAX: usize = 200;
+const OVERLAP: &str =
+    "it idled for 2 s, so later requests ran beside it, and its writes may have overlapped theirs";
+
+struct Recorder<'r, 'a> {
+    testbed: &'r mut Testbed<'a>,
+    ignored: &'r Ignored,
+    settings: &'r RecordingSettings,
+    queue: Queue<'r>,
+    /// The requests that are still open, but have let the next one pass.
+    yielded: VecDeque<RelayedRequest>,
+    /// Whether a request may have written files since they were last read.
+    has_written: bool,
+    selection: Selection,
+}
+
+pub(crate) async fn record(
+    runner: &mut Runner<'_>,
+    settings: &RecordingSettings,
+    relay: &mut PublicRelay,
+    address: SocketAddr,
+) -> Measured<Selection> {
+    let Runner { testbed, ignored, .. } = runner;
+    testbed.gate().begin_recording(Slot::A);
+    let queue = Queue::new(&mut relay.arrivals, Clients::start(testbed, settings, address)?);
+    let mut recorder = Recorder {
+        testbed,
+        ignored,
+        settings,
+        queue,
+        yielded: VecDeque::new(),
+        has_written: true,
+        selection: Selection::default(),
+    };
+    let failure = recorder.relay_all().await?;
+    recorder.note_stray_steps();
+    let Recorder { mut selection, .. } = recorder;
+    selection.summary.failure = failure;
+    relay.end_recording();
+    runner.testbed.end_recording().await?;
+    Ok(selection)
+}
+
+impl Recorder<'_, '_> {
+    /// Returns why the recording has ended early, if it has.
+    async fn relay_all(&mut self) -> Measured<Option<String>> {
+        let context = self.testbed.context;
+        let patience = context.project.patience;
+        let deadline = Instant::now() + waits::CLIENT;
+        let mut active_at = Instant::now();
+        context.progress("Recording");
+        let reason = loop {
+            let is_command = !self.queue.clients.processes().is_empty();
+            if let Some(status) = self.testbed.processes[Slot::A].as_ref().and_then(Process::status)
+            {
+                return Ok(Some(
+                    self.testbed
+                        .explain(
+                            &format!("the application exited during the recording ({status})"),
+                            Slot::A,
+                            None,
+                        )
+                        .await
+                        .0,
+                ));
+            } else if self.selection.summary.requests >= REQUESTS_MAX
+                || self.testbed.checkpoints.is_full()
+            {
+                break format!(
+                    "the recording was cut at its limit of {REQUESTS_MAX} requests or 256 MiB of changed data. Record a shorter journey"
+                );
+            } else if is_command && Instant::now() > deadline {
+                break format!(
+                    "the client was stopped after {} minutes. Record a shorter journey",
+                    waits::CLIENT.as_secs() / 60
+                );
+            } else if let Some((arrival, partner)) = self.queue.next() {
+                self.record_request(arrival, partner).await?;
+                context.progress(format!(
+                    "Recording: {}, {} to check",
+                    counted(self.selection.summary.requests as u64, "request", "requests"),
+                    self.selection.selected.len()
+                ));
+                active_at = Instant::now();
+            } else if self.queue.clients.have_ended() {
+                // In lockstep, the second buyer may be refused, because the stock is scarce.
+                match self
+                    .queue
+                    .clients
+                    .processes()
+                    .first()
+                    .and_then(Process::status)
+                    .filter(|status| !status.success())
+                {
+                    Some(status) => break format!("the client failed ({status})"),
+                    None => return Ok(None),
+                }
+            } else if is_command && active_at.elapsed() > patience {
+                break format!(
+                    "the client sent no request for {}, and was stopped. If it is only slow, raise --patience",
+                    seconds(patience)
+                );
+            } else {
+                self.queue.receive().await;
+            }
+        };
+        let client = Vec::from_iter(
+            self.queue.clients.processes().first().map(|process| ("client", process)),
+        );
+        Ok(Some(self.testbed.commands.explain(&reason, &client).await.0))
+    }
+
+    /// `partner` is the other buyer's request, in lockstep.
+    async fn record_request(&mut self, arrival: Arrival, partner: Option<Arrival>) -> Measured<()> {
+        let mut observed = self.relay(arrival).await?;
+        let is_selected = self.selection.consider(&mut observed, &self.settings.only);
+        if is_selected {
+            observed.request.checkpoint = self.testbed.checkpoints.keep();
+            let name = self.selection.add(observed);
+            self.testbed.context.notify(&format!("Recorded {name}"));
+        }
+        if let Some(partner) = partner {
+            let observed = self.relay(partner).await?;
+            self.selection.add_partner(observed, is_selected);
+        }
+        Ok(())
+    }
+
+    async fn relay(&mut self, arrival: Arrival) -> Measured<Observed> {
+        self.note_stray_steps();
+        let is_safe = arrival.request.method().is_safe();
+        self.testbed.advance(mem::replace(&mut self.has_written, !is_safe) || !is_safe).await?;
+        let gate = self.testbed.gate().clone();
+        let started = Instant::now();
+        let mut relayed = RelayedRequest::begin(
+            arrival,
+            &gate,
+            self.testbed.addresses[&Slot::A].app,
+            self.selection.room(),
+        );
+        let has_ended = self.await_response(&mut relayed).await;
+        let has_job = has_ended && self.await_later_work(&relayed, started).await;
+
+        let (steps, exchanges, violation) = gate.take_recorded();
+        let (request, body_problem) = relayed.take_request();
+        self.settings.secrets.lock().add_request(&request.uri, &request.headers, &request.body);
+        let mut changes = Vec::new();
+        let mut changes_schema = steps.iter().any(|step| step.statement.defeats_undo_log);
+        for store in
+            self.testbed.stores.iter_mut().filter(|_| has_job || steps.iter().any(Step::has_effect))
+        {
+            if store.has_changes().await? {
+                changes.extend(store.changes().await?);
+            }
+            if steps.iter().any(|step| step.statement.facts.is_definition)
+                && store.has_changed_schema().await?
+            {
+                changes_schema = true;
+                store.adopt_schema().await?;
+            }
+        }
+        let mut observed = Observed::new(
+            request,
+            Run::of_recording(steps, exchanges, changes),
+            self.ignored,
+            relayed.responded_at,
+        );
+        observed.has_job = has_job;
+        observed.writes |= (has_job || !has_ended) && !is_safe;
+        observed.problem = violation.or_else(|| {
+            let schema = changes_schema.then_some(
+                "it changes the schema, which a recording cannot restore. Let the setup do that",
+            );
+            let no_response = (observed.request.status == 0).then_some("it got no response");
+            (!has_ended)
+                .then_some(OVERLAP)
+                .or(schema)
+                .or(no_response)
+                .or(body_problem)
+                .map(str::to_owned)
+        });
+        self.has_written |= observed.writes;
+        if !has_ended {
+            self.yielded.truncate(YIELDED_MAX);
+            self.yielded.push_front(relayed);
+        }
+        Ok(observed)
+    }
+
+    /// Returns false if the request has yielded instead.
+    async fn await_response(&mut self, relayed: &mut RelayedRequest) -> bool {
+        let deadline = Instant::now() + self.testbed.context.project.patience;
+        loop {
+            relayed.ended.run_until_cancelled(self.queue.receive()).await;
+            relayed.observe(self.testbed.gate());
+            if relayed.ended.is_cancelled() {
+                return true;
+            }
+            let Some(app) = &self.testbed.processes[Slot::A] else { return false };
+            if relayed.active_at.elapsed() >= waits::OWN_REQUEST {
+                self.queue.pass_own_requests(app, self.testbed.addresses[&Slot::A].app);
+            }
+            let is_in_the_way = !self.queue.is_empty() || self.queue.clients.have_ended();
+            if is_in_the_way
+                && (relayed.may_yield() && app.is_asleep() || Instant::now() > deadline)
+            {
+                return false;
+            }
+        }
+    }
+
+    /// Waits for what the application does after its response, and for the jobs. Returns whether
+    /// there was a job.
+    async fn await_later_work(&mut self, relayed: &RelayedRequest, started: Instant) -> bool {
+        let testbed = &*self.testbed;
+        let gate = testbed.gate();
+        let responded_at = Instant::now();
+        let (may_write, is_prompt) = {
+            let steps = &gate.borrow().steps;
+            (
+                steps.iter().any(Step::has_effect) || !relayed.request.method.is_safe(),
+                self.selection.is_prompt(&relayed.request, steps),
+            )
+        };
+        let has_workers = testbed.context.project.worker.is_some();
+        loop {
+            let (has_transaction, active_at, job_at, poll_period) = {
+                let traffic = gate.borrow();
+                let mut labels = BTreeSet::new();
+                let new_steps =
+                    traffic.steps.iter().filter(|step| labels.insert(step.statement.label()));
+                let is_job = |(label, idle): &(&Label, &IdleStatement)| {
+                    idle.last_at > started
+                        && !traffic.polls.labels.contains(label)
+                        && idle.statement.kind != Kind::Redis
+                };
+                let job_at =
+                    traffic.worker_idle.0.iter().filter(is_job).map(|(_, idle)| idle.last_at).max();
+                let is_polling =
+                    Slot::WORKERS.iter().all(|slot| traffic.clients[*slot].blocked == 0);
+                let period =
+                    if is_polling && has_workers { traffic.polls.period } else { Duration::ZERO };
+                (
+                    traffic.clients[Slot::A].transactions > 0,
+                    new_steps.filter_map(|step| step.held_at).max(),
+                    job_at,
+                    period,
+                )
+            };
+            let quiet_since =
+                (responded_at + poll_period).max(active_at.max(job_at).unwrap_or(responded_at));
+            let are_asleep = || {
+                [Slot::A, Slot::Worker1, Slot::Worker2]
+                    .iter()
+                    .flat_map(|slot| &testbed.processes[*slot])
+                    .all(Process::is_asleep)
+            };
+            let is_settled = !may_write
+                || is_prompt
+                || Instant::now() >= quiet_since + waits::SETTLED && are_asleep();
+            let limit = if job_at.is_some() {
+                testbed.context.project.patience
+            } else {
+                waits::OPEN_TRANSACTION + poll_period
+            };
+            if is_settled && !has_transaction || responded_at.elapsed() > limit {
+                return job_at.is_some() && may_write;
+            }
+            time::sleep(waits::FIRST_TICK.max(responded_at.elapsed() / 4).min(waits::TICK)).await;
+        }
+    }
+
+    /// Accounts for the statements that were sent between two turns.
+    fn note_stray_steps(&mut self) {
+        let gate = self.testbed.gate();
+        // The second application gets no request, so whatever it repeats is a poll.
+        let polls = gate
+            .borrow()
+            .application_idle
+            .0
+            .iter()
+            .filter(|(_, idle)| idle.is_periodic())
+            .map(|(label, _)| *label)
+            .collect();
+        gate.add_background(&polls);
+        let (steps, ..) = gate.take_recorded();
+        let mut writes = steps
+            .iter()
+            .filter(|step| step.has_effect() && !polls.contains(&step.statement.label()))
+            .peekable();
+        for relayed in self
+            .yielded
+            .iter()
+            .filter(|relayed| relayed.request.method.is_safe() && writes.peek().is_some())
+        {
+            self.selection
+                .summary
+                .leave_out(&self.selection.routes.of(&relayed.request, &[]), OVERLAP);
+        }
+        self.selection.note_late_writes(writes);
+        self.yielded.retain(|relayed| !relayed.ended.is_cancelled());
+    }
+}

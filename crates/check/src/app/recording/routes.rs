@@ -1,0 +1,73 @@
+//! Names a request by its method and its route, which are the same in every recording.
+
+use std::collections::BTreeSet;
+
+use percent_encoding::percent_decode;
+
+use crate::{
+    app::{
+        project::recorded_request::RecordedRequest, run::step::Step,
+        testbed::database::table::Change,
+    },
+    engine::text::shorten,
+};
+
+/// How many values of each kind are remembered, and how much of a body is searched for them.
+const VALUES_MAX: usize = 100_000;
+const BODY_MAX: usize = 64 << 10;
+const KEY_LENGTHS: std::ops::RangeInclusive<usize> = 5..=64;
+
+#[derive(Default)]
+pub(super) struct Routes {
+    /// The values that the application has stored without getting them from a client.
+    generated: BTreeSet<String>,
+    /// The words of the clients, in lower case.
+    sent: BTreeSet<String>,
+}
+
+impl Routes {
+    pub(super) fn learn(&mut self, request: &RecordedRequest, changes: &[Change]) {
+        let is_key =
+            |text: &str| KEY_LENGTHS.contains(&text.len()) && text.chars().all(is_key_character);
+        let body = percent_decode(&request.body[..request.body.len().min(BODY_MAX)])
+            .decode_utf8_lossy()
+            .to_lowercase();
+        let words = body.split(|it| !is_key_character(it)).filter(|word| is_key(word));
+        self.sent.extend(words.take(VALUES_MAX.saturating_sub(self.sent.len())).map(str::to_owned));
+        let values = |is_new: bool| {
+            changes
+                .iter()
+                .filter(move |change| (change.count > 0) == is_new)
+                .flat_map(|change| change.row.iter().flatten())
+        };
+        let old: BTreeSet<&String> = values(false).collect();
+        let new = values(true).filter(|value| {
+            is_key(value) && !old.contains(value) && !self.sent.contains(&value.to_lowercase())
+        });
+        self.generated.extend(new.take(VALUES_MAX.saturating_sub(self.generated.len())).cloned());
+    }
+
+    /// For example, `POST /orders/*/pay`. An id has a digit, or is a generated value that one of the
+    /// request's `steps` looks up.
+    pub(super) fn of(&self, request: &RecordedRequest, steps: &[Step]) -> String {
+        let is_id = |segment: &str| {
+            let is_version =
+                segment.strip_prefix('v').is_some_and(|number| number.parse::<u8>().is_ok())
+                    || ["oauth2", "2fa", "i18n", "s3"].contains(&segment);
+            let is_looked_up = || {
+                steps.iter().any(|step| {
+                    step.statement.clauses.equal_values.iter().any(|value| value == segment)
+                })
+            };
+            !is_version && segment.contains(|it: char| it.is_ascii_digit() || it == ',')
+                || self.generated.contains(segment) && is_looked_up()
+        };
+        let segments =
+            request.uri.path().split('/').map(|segment| if is_id(segment) { "*" } else { segment });
+        shorten(&format!("{} {}", request.method, segments.collect::<Vec<_>>().join("/")), 150)
+    }
+}
+
+fn is_key_character(character: char) -> bool {
+    character.is_ascii_alphabetic() || "-_".contains(character)
+}

@@ -1,0 +1,249 @@
+//! Selects the recorded requests to check: by their effects, and once for each route and set of
+//! statements.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
+};
+
+use tokio::time::{Duration, Instant};
+
+use crate::app::{
+    judge::success,
+    project::{ignored_data::Ignored, recorded_request::RecordedRequest},
+    recording::{
+        routes::Routes,
+        row_use::{self, RowUse},
+        summary::RecordingSummary,
+    },
+    run::{calibration::Calibration, history::Run, ids::Role, step::Step},
+    statement::parsed::Label,
+    waits,
+};
+
+/// The most requests that are checked, and the bytes of their bodies.
+const SELECTED_MAX: usize = 300;
+const BODIES_MAX: usize = 256 << 20;
+/// The most requests that a report names as left out.
+const LEFT_OUT_MAX: usize = 200;
+
+/// A request that has been relayed.
+pub(crate) struct Observed {
+    pub request: RecordedRequest,
+    pub(super) run: Run,
+    /// Whether it changed something.
+    pub(super) writes: bool,
+    /// Why it cannot be checked.
+    pub(super) problem: Option<String>,
+    pub(super) has_job: bool,
+    /// How long it went on writing after its response.
+    linger: Duration,
+    row_use: RowUse,
+}
+
+impl Observed {
+    pub(super) fn new(
+        mut request: RecordedRequest,
+        run: Run,
+        ignored: &Ignored,
+        responded_at: Option<Instant>,
+    ) -> Self {
+        if let Some(exchange) = run.exchanges.first() {
+            request.status = exchange.status.unwrap_or_default();
+            request.location.clone_from(&exchange.location);
+        }
+        let late = run.steps.iter().filter(|step| step.follows_response && step.has_effect());
+        let linger = late
+            .filter_map(|step| Some(step.held_at?.saturating_duration_since(responded_at?)))
+            .max();
+        Self {
+            writes: success::has_effect(&run, Role::A, ignored),
+            problem: None,
+            has_job: false,
+            linger: linger.map_or(Duration::ZERO, |linger| linger + waits::LINGER_MARGIN),
+            row_use: RowUse::of(&run, ignored),
+            request,
+            run,
+        }
+    }
+}
+
+/// A request to check.
+pub(crate) struct Selected {
+    pub name: String,
+    pub request: RecordedRequest,
+    /// The other buyer's request in the same state.
+    pub partner: Option<RecordedRequest>,
+    pub calibration: Calibration,
+    /// The tables that it wrote.
+    pub tables: BTreeSet<String>,
+    row_use: RowUse,
+}
+
+/// A route, and a hash of the statements before the response.
+type Signature = (String, u64);
+
+#[derive(Default)]
+pub(crate) struct Selection {
+    pub selected: Vec<Selected>,
+    pub summary: RecordingSummary,
+    /// The statements that wrote after a response, with their tables.
+    pub late_writes: BTreeMap<Label, String>,
+    pub(super) routes: Routes,
+    /// Whether the first request with each signature was done with its response.
+    signatures: BTreeMap<Signature, bool>,
+    /// Those of the requests that changed nothing.
+    idle_signatures: BTreeSet<Signature>,
+    body_bytes: usize,
+}
+
+impl Selection {
+    /// How large the next body may be.
+    pub(super) fn room(&self) -> usize {
+        BODIES_MAX.saturating_sub(self.body_bytes)
+    }
+
+    fn signature(&self, request: &RecordedRequest, steps: &[Step]) -> Signature {
+        let labels: BTreeSet<u32> = steps
+            .iter()
+            .filter(|step| !step.follows_response)
+            .map(|step| step.statement.label().0)
+            .collect();
+        (
+            self.routes.of(request, steps),
+            BuildHasherDefault::<DefaultHasher>::default().hash_one(labels),
+        )
+    }
+
+    /// Whether an earlier request like this one did nothing after its response.
+    pub(super) fn is_prompt(&self, request: &RecordedRequest, steps: &[Step]) -> bool {
+        let signature = self.signature(request, steps);
+        self.signatures
+            .get(&signature)
+            .copied()
+            .unwrap_or_else(|| self.idle_signatures.contains(&signature))
+    }
+
+    pub(super) fn note_late_writes<'s>(&mut self, steps: impl Iterator<Item = &'s Step>) {
+        self.late_writes.extend(
+            steps.filter_map(|step| Some((step.statement.label(), step.statement.target.clone()?))),
+        );
+    }
+
+    /// Counts a request, and gives it its route. Returns whether it is to be checked.
+    pub(super) fn consider(&mut self, observed: &mut Observed, only: &[String]) -> bool {
+        let Observed { request, run, writes, problem, has_job, linger, .. } = observed;
+        self.summary.requests += 1;
+        self.note_late_writes(
+            run.steps.iter().filter(|step| step.follows_response && step.has_effect()),
+        );
+        let signature = self.signature(request, &run.steps);
+        request.route.clone_from(&signature.0);
+        self.routes.learn(request, &run.state.changes);
+        let is_prompt = !*has_job && linger.is_zero();
+        if !*writes {
+            self.idle_signatures.insert(signature);
+            return false;
+        }
+        self.summary.writing += 1;
+        let is_known = self.signatures.contains_key(&signature);
+        let is_full = (self.selected.len() == SELECTED_MAX).then(|| format!("a recording checks at most {SELECTED_MAX} different requests. Select some with --only"));
+        if !only.is_empty()
+            && !only.iter().any(|route| route.split(" #").next() == Some(&request.route))
+        {
+            self.summary.filtered += 1;
+            self.signatures.insert(signature, is_prompt);
+        } else if is_known {
+            self.summary.merged += 1;
+        } else if let Some(reason) = problem.take().or(is_full) {
+            let name = if self.summary.left_out.len() < LEFT_OUT_MAX {
+                &request.route
+            } else {
+                "other requests"
+            };
+            self.summary.leave_out(name, &reason);
+        } else {
+            self.signatures.insert(signature, is_prompt);
+            return true;
+        }
+        false
+    }
+
+    /// Returns its name, which has a number if its route was seen with other statements.
+    pub(super) fn add(
+        &mut self,
+        Observed { request, run, has_job, linger, row_use, .. }: Observed,
+    ) -> String {
+        let name =
+            match self.selected.iter().filter(|other| other.request.route == request.route).count()
+            {
+                0 => request.route.clone(),
+                count => format!("{} #{}", request.route, count + 1),
+            };
+        let mut calibration = Calibration { must_watch: has_job, ..Calibration::default() };
+        calibration.timing.linger = linger;
+        calibration.timing.occurrences = run
+            .trace
+            .iter()
+            .map(|(traced, _)| (traced.id.label, traced.id.occurrence + 1))
+            .collect();
+        // An empty map would say that no operation has reached the test database yet.
+        calibration.timing.occurrences.entry(Label::default()).or_default();
+        self.body_bytes += request.body.len();
+        self.selected.push(Selected {
+            name: name.clone(),
+            request,
+            partner: None,
+            calibration,
+            tables: written_tables(&run),
+            row_use,
+        });
+        name
+    }
+
+    /// Counts the other buyer's request. `is_wanted` is whether the one before it was selected.
+    pub(super) fn add_partner(
+        &mut self,
+        Observed { request, run, problem, .. }: Observed,
+        is_wanted: bool,
+    ) {
+        self.summary.requests += 1;
+        let route = self.routes.of(&request, &run.steps);
+        self.routes.learn(&request, &run.state.changes);
+        let Some(first) = self.selected.last_mut().filter(|_| is_wanted) else { return };
+        if let Some(reason) = problem {
+            return self.summary.leave_out(&route, &reason);
+        }
+        self.body_bytes += request.body.len();
+        // It came second, and may have been refused. In the state before both, it gets the first one's response.
+        let response = if route == first.request.route { &first.request } else { &request };
+        let (status, location) = (response.status, response.location.clone());
+        first.partner = Some(RecordedRequest {
+            route,
+            checkpoint: first.request.checkpoint,
+            status,
+            location,
+            ..request
+        });
+    }
+
+    /// The pairs of selected requests that share a row, as indexes in the order of the recording.
+    pub(crate) fn pairs(&self) -> Vec<[usize; 2]> {
+        row_use::pairs(&self.selected.iter().map(|selected| &selected.row_use).collect::<Vec<_>>())
+    }
+
+    /// The routes of the requests that changed something.
+    pub(crate) fn routes(&self) -> Vec<String> {
+        Vec::from_iter(
+            self.signatures.keys().map(|(route, _)| route.clone()).collect::<BTreeSet<_>>(),
+        )
+    }
+}
+
+pub(crate) fn written_tables(run: &Run) -> BTreeSet<String> {
+    run.steps
+        .iter()
+        .filter(|step| step.has_effect())
+        .filter_map(|step| step.statement.target.clone())
+        .collect()
+}

@@ -1,0 +1,52 @@
+//! What a report says about a recording.
+
+use std::collections::BTreeSet;
+
+use serde::Serialize;
+
+#[derive(Debug, Clone, Default, Serialize)]
+pub(crate) struct RecordingSummary {
+    /// Without static files, event streams and WebSockets.
+    pub requests: usize,
+    /// Those that changed something.
+    pub writing: usize,
+    /// Those with the route and the statements of an earlier one.
+    pub merged: usize,
+    /// Those that `--only` has not selected.
+    pub filtered: usize,
+    /// The names of the operations that replay.
+    pub checked: Vec<String>,
+    pub left_out: Vec<LeftOut>,
+    /// The pairs of different requests in which one is refused in the state of the other.
+    pub invalid_pairs: usize,
+    /// The pairs of different requests that got no schedule.
+    pub unreached_pairs: usize,
+    /// The tables that only work in the background writes. They are not compared.
+    pub background_tables: BTreeSet<String>,
+    /// Why the recording is incomplete.
+    pub failure: Option<String>,
+}
+
+#[derive(Debug, Clone, Serialize)]
+pub(crate) struct LeftOut {
+    pub request: String,
+    pub reason: String,
+    pub count: usize,
+}
+
+impl RecordingSummary {
+    pub(crate) fn leave_out(&mut self, request: &str, reason: &str) {
+        match self
+            .left_out
+            .iter_mut()
+            .find(|other| other.request == request && other.reason == reason)
+        {
+            Some(same) => same.count += 1,
+            None => self.left_out.push(LeftOut {
+                request: request.to_owned(),
+                reason: reason.to_owned(),
+                count: 1,
+            }),
+        }
+    }
+}

@@ -1,0 +1,211 @@
+//! Sends each recorded request again, alone and to the other application, before any pair runs.
+
+use std::{cmp::Reverse, collections::BTreeSet, mem};
+
+use tokio::time::{self, Instant};
+
+use crate::{
+    app::{
+        judge::success,
+        project::operation::Operation,
+        recording::selection::{Selection, written_tables},
+        run::{
+            actors::Conditions, calibration::Calibration, cast::Cast, history::Run, ids::Role,
+            runner::Runner,
+        },
+        statement::parsed::Label,
+        waits,
+    },
+    engine::{
+        inconclusive::{Inconclusive, Measured},
+        text::shorten,
+    },
+};
+
+/// With at most this many requests, each is watched if any has work after its response.
+const WATCHED_MAX: usize = 10;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, strum::Display)]
+enum Cause {
+    #[strum(
+        to_string = "Only the process that served the recording accepts it, so that process keeps sessions or other state in its memory. Store sessions in the database, in Redis or in a cookie: in Gitea, for example, set `PROVIDER = db` under `[session]`, and in Express give `express-session` a `store`"
+    )]
+    Memory,
+    #[strum(
+        to_string = "It probably depends on a file that has changed since. Name the folders that the application writes in `files`, or with --files"
+    )]
+    File,
+    #[strum(
+        to_string = "Its token or its signature has probably expired, or can be used only once. Lengthen its lifetime for the check"
+    )]
+    Token,
+    #[strum(
+        to_string = "It depends on something that is not restored, such as a file outside of `files`, the time, or another server"
+    )]
+    Other,
+}
+
+/// Returns for each request whether it replays, and completes its calibration.
+pub(super) async fn replay_all(
+    runner: &mut Runner<'_>,
+    operations: &[Operation],
+    selection: &mut Selection,
+) -> Measured<Vec<bool>> {
+    let ended_at = Instant::now();
+    let project = runner.project();
+    let count = selection.selected.len();
+    let mut steady_tables = BTreeSet::new();
+    let mut failures = Vec::new();
+    for (index, (operation, selected)) in operations.iter().zip(&selection.selected).enumerate() {
+        runner
+            .testbed
+            .context
+            .progress(format!("Replaying each request alone: {index} of {count}"));
+        runner.calibration = selected.calibration.clone();
+        let cast = Cast::pair(project, [operation; 2]);
+        match replay(runner, &cast, Role::B).await? {
+            Ok(run) => steady_tables.extend(&written_tables(&run) & &selected.tables),
+            Err((status, difference)) => {
+                let cause = match status {
+                    _ if replay(runner, &cast, Role::A).await?.is_ok() => Cause::Memory,
+                    Some(401 | 403 | 419) => Cause::Token,
+                    _ if project.files.is_empty() => Cause::File,
+                    _ => Cause::Other,
+                };
+                failures.push((index, difference, cause));
+            }
+        }
+    }
+    let causes: Vec<Cause> = failures.iter().map(|(.., cause)| *cause).collect();
+    let commonest = causes.iter().max_by_key(|cause| {
+        (causes.iter().filter(|other| other == cause).count(), Reverse(**cause))
+    });
+    if let Some(cause) =
+        commonest.filter(|cause| **cause == Cause::Memory && 2 * failures.len() > count)
+    {
+        return Err(most_fail(selection, &failures, *cause));
+    }
+
+    let mut replays = vec![true; count];
+    for (index, difference, cause) in &failures {
+        let selected = &mut selection.selected[*index];
+        // An application may have cached the rows of a later state.
+        runner.calibration = Calibration {
+            restart_reason: Some(format!(
+                "{} replays only after a restart, so it keeps state in memory",
+                selected.name
+            )),
+            ..selected.calibration.clone()
+        };
+        let may_be_cache = *cause != Cause::Memory && 2 * failures.len() <= count.max(WATCHED_MAX);
+        replays[*index] = may_be_cache
+            && replay(runner, &Cast::pair(project, [&operations[*index]; 2]), Role::B)
+                .await?
+                .is_ok();
+        if replays[*index] {
+            selected.calibration = runner.calibration.clone();
+        } else {
+            selection.summary.leave_out(&selected.name, &format!("{difference}. {cause}"));
+        }
+    }
+    failures.retain(|(index, ..)| !replays[*index]);
+    if let Some(cause) = commonest.filter(|_| 2 * failures.len() > count) {
+        return Err(most_fail(selection, &failures, *cause));
+    }
+    time::sleep_until(ended_at + waits::LATE_WORK).await;
+    account_for_late_work(runner, selection, &steady_tables);
+    Ok(replays)
+}
+
+/// The run, or else the status that it got, and how it differs from the recording.
+async fn replay(
+    runner: &mut Runner<'_>,
+    cast: &Cast<'_>,
+    role: Role,
+) -> Measured<Result<Run, (Option<u16>, String)>> {
+    let conditions = Conditions { is_warm_up: true, ..Conditions::default() };
+    let run = match runner.run_under(cast, &cast.alone(role), &conditions).await {
+        Ok(run) => run,
+        Err(Inconclusive(reason)) => {
+            runner.testbed.recover().await?;
+            return Ok(Err((None, shorten(&reason, 300).trim_end_matches('.').to_owned())));
+        }
+    };
+    let Some(request) = cast
+        .operation(role)
+        .recorded()
+        .filter(|request| !success::is_replayed(request, &run, role, &runner.ignored))
+    else {
+        return Ok(Ok(run));
+    };
+    let response = run.exchanges_of(role).next_back();
+    let status = response.and_then(|response| response.status);
+    let describe = |status: Option<u16>, location: Option<&String>| match (status, location) {
+        (Some(status), Some(location)) => format!("{status} to {}", shorten(location, 80)),
+        (status, _) => status.map_or_else(|| "no response".to_owned(), |status| status.to_string()),
+    };
+    let recorded = describe(Some(request.status), request.location.as_ref());
+    let difference =
+        match describe(status, response.and_then(|response| response.location.as_ref())) {
+            own if own == recorded => "it changed nothing when it was sent again".to_owned(),
+            own => format!("it got {recorded} in the recording, and {own} when it was sent again"),
+        };
+    Ok(Err((status, difference)))
+}
+
+fn most_fail(
+    selection: &Selection,
+    failures: &[(usize, String, Cause)],
+    cause: Cause,
+) -> Inconclusive {
+    let example = failures.iter().find(|(.., own)| *own == cause).map(|(index, difference, _)| {
+        format!(" For example, {}: {difference}.", selection.selected[*index].name)
+    });
+    Inconclusive(format!(
+        "{} of {} requests do not replay.{} {cause}.",
+        failures.len(),
+        selection.selected.len(),
+        example.unwrap_or_default()
+    ))
+}
+
+/// Work after a response is waited for if that is affordable. Otherwise, the tables that it writes
+/// at no fixed time are not compared. `steady_tables` were written by the recording and the replay
+/// of one request.
+fn account_for_late_work(
+    runner: &mut Runner<'_>,
+    selection: &mut Selection,
+    steady_tables: &BTreeSet<String>,
+) {
+    let gate = runner.testbed.gate().clone();
+    let mut late = mem::take(&mut selection.late_writes);
+    let polls: BTreeSet<Label> = {
+        let log = &gate.borrow().application_idle.0;
+        let writes = log.iter().filter(|(_, idle)| idle.has_changed_something());
+        late.extend(
+            writes.filter_map(|(label, idle)| Some((*label, idle.statement.target.clone()?))),
+        );
+        log.iter()
+            .filter(|(_, idle)| {
+                idle.is_periodic() && idle.sent_at.len() > 1 && !idle.has_changed_something()
+            })
+            .map(|(label, _)| *label)
+            .collect()
+    };
+    late.retain(|label, table| {
+        !gate.borrow().background.contains(label) && !runner.ignored.has_word(table)
+    });
+    gate.add_background(&polls);
+    if selection.selected.len() <= WATCHED_MAX {
+        selection
+            .selected
+            .iter_mut()
+            .for_each(|selected| selected.calibration.must_watch |= !late.is_empty());
+    } else {
+        late.retain(|_, table| !steady_tables.contains(table));
+        gate.add_background(&late.keys().copied().collect());
+        selection.summary.background_tables = late.into_values().collect();
+        runner.ignored.add_background(&selection.summary.background_tables);
+    }
+    gate.forget_idle_statements();
+}

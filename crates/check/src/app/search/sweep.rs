@@ -1,0 +1,163 @@
+//! Records an application, and makes the pairs of its requests: each against itself, then those of
+//! the two buyers, then different requests that share a row.
+
+use std::net::SocketAddr;
+
+use locklab_report::counted;
+
+use crate::{
+    app::{
+        project::{
+            operation::{Action, Operation, SuccessRule},
+            recorded_request::RecordedRequest,
+            settings::RecordingSettings,
+        },
+        proxy::public_relay::PublicRelay,
+        recording::{recorder, selection::Selection, summary::LeftOut},
+        run::{actors::Conditions, cast::Cast, ids::Role},
+        search::{
+            findings::{OUT_OF_TIME, PairResult},
+            pairs::Check,
+            replay_pass,
+        },
+    },
+    engine::{
+        inconclusive::{Measured, inconclusive},
+        text::list,
+    },
+};
+
+/// The round in which different requests get their first turn. By then, each request has run its
+/// six most suspicious schedules against itself.
+const SHARED_ROW_ROUND: usize = 2;
+
+impl<'a> Check<'a> {
+    /// Returns when the pairs are known, and the time of `--time` has started.
+    pub(crate) async fn record(
+        &mut self,
+        settings: &RecordingSettings,
+        relay: &mut PublicRelay,
+        address: SocketAddr,
+    ) -> Measured<()> {
+        let context = self.context;
+        let runner = &mut self.runners[0];
+        let tables: Vec<_> =
+            runner.testbed.stores.iter().flat_map(|store| store.tables.clone()).collect();
+        runner.ignored.check(&tables)?;
+        let mut selection = recorder::record(runner, settings, relay, address).await?;
+        if selection.selected.is_empty() {
+            return inconclusive(explain_empty(&selection, settings));
+        }
+        context.start_clock();
+        context.notify(&format!(
+            "Checking {} of {}.",
+            selection.selected.len(),
+            counted(selection.summary.requests as u64, "recorded request", "recorded requests")
+        ));
+        let operations = context.project.set_operations(operations(&selection));
+        let replays = context
+            .within_time(Box::pin(replay_pass::replay_all(runner, operations, &mut selection)))
+            .await;
+        let replays = replays.unwrap_or_else(|| inconclusive(OUT_OF_TIME))?;
+        self.add_pairs(operations, &selection, &replays);
+        let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
+        selection.summary.checked = checked.map(|(selected, _)| selected.name.clone()).collect();
+        self.result.recording = Some(selection.summary);
+        Ok(())
+    }
+
+    fn add_pairs(&mut self, operations: &'a [Operation], selection: &Selection, replays: &[bool]) {
+        let project = self.context.project;
+        let calibration = |index: usize| selection.selected[index].calibration.clone();
+        let mut indexes: Vec<usize> = (0..replays.len()).filter(|index| replays[*index]).collect();
+        // A `GET` that writes mostly does so in passing.
+        indexes.sort_by_key(|index| selection.selected[*index].request.method.is_safe());
+        for index in indexes {
+            self.add(Cast::pair(project, [&operations[index]; 2]), 0, Some(calibration(index)));
+        }
+        let with_partner =
+            (0..replays.len()).filter(|index| selection.selected[*index].partner.is_some());
+        for (index, partner) in
+            with_partner.zip(&operations[replays.len()..]).filter(|(index, _)| replays[*index])
+        {
+            self.add(
+                Cast::pair(project, [&operations[index], partner]),
+                0,
+                Some(calibration(index)),
+            );
+        }
+        // Both run in the state before the first of the two.
+        for [earlier, later] in
+            selection.pairs().into_iter().filter(|pair| pair.iter().all(|index| replays[*index]))
+        {
+            for pair in [[later, earlier], [earlier, later]] {
+                let cast = Cast::pair(project, pair.map(|index| &operations[index]));
+                self.add(
+                    cast,
+                    SHARED_ROW_ROUND,
+                    Some(calibration(earlier).with(&calibration(later))),
+                );
+            }
+        }
+    }
+
+    /// Restarts the application, and keeps only the pairs that have failed, to search them again.
+    pub(crate) async fn repeat_failed_pairs(&mut self) -> Measured<()> {
+        self.runners[0].testbed.gate().set_rewrite(None);
+        self.runners[0].testbed.recover().await?;
+        let mut failed = Vec::new();
+        for PairResult { baseline, calibration, .. } in
+            self.result.pairs.iter().filter(|pair| pair.failures().next().is_some())
+        {
+            let cast = Cast::pair(
+                self.context.project,
+                Role::OPERATIONS.map(|role| baseline.cast.operation(role)),
+            );
+            // The new processes have yet to fill their caches. If they do not start, the findings stay.
+            let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
+            self.runners[0].calibration = calibration.clone();
+            self.runners[0].run_under(&cast, &cast.starting_with(Role::A), &warm_up).await?;
+            failed.push((cast, calibration.clone()));
+        }
+        self.clear();
+        for (cast, calibration) in failed {
+            self.add(cast, 0, Some(calibration));
+        }
+        self.runners[0].testbed.gate().forget_idle_statements();
+        self.context.restart_clock();
+        Ok(())
+    }
+}
+
+/// The selected requests in their order, and then those of the second buyer.
+fn operations(selection: &Selection) -> Vec<Operation> {
+    let own = selection.selected.iter().map(|selected| (selected.name.clone(), &selected.request));
+    let partners = selection
+        .selected
+        .iter()
+        .filter_map(|selected| selected.partner.as_ref())
+        .map(|request| (format!("{} of buyer 2", request.route), request));
+    let operation = |(name, request): (String, &RecordedRequest)| Operation {
+        // A request may change something although it is refused, as a failed login does.
+        success: (request.status >= 400)
+            .then(|| SuccessRule { status: Some(request.status), ..SuccessRule::default() }),
+        ..Operation::new(Some(name), Action::Recorded(request.clone()))
+    };
+    own.chain(partners).map(operation).collect()
+}
+
+fn explain_empty(selection: &Selection, settings: &RecordingSettings) -> String {
+    let summary = &selection.summary;
+    let requests = counted(summary.requests as u64, "recorded request", "recorded requests");
+    let reason = match summary.left_out.first() {
+        Some(LeftOut { request, reason, .. }) => format!("no request can be checked. {request} was left out: {reason}"),
+        None if summary.filtered > 0 => format!("no recorded request matches --only. The routes that changed something are {}", list(selection.routes())),
+        None if summary.requests > 0 => format!("none of the {requests} changed anything, so there is nothing to check. Log in and submit a form. If a request did write, check that the application uses DATABASE_URL"),
+        None if settings.client.is_some() => "no request was recorded. Make the client send its requests to $APP_URL. If it has a port built in, pass that with --record-port".to_owned(),
+        None => "no request was recorded. Open the printed address before you press Enter. Without a terminal, put a client's command after --".to_owned(),
+    };
+    summary.failure.as_ref().map_or_else(
+        || format!("{reason}."),
+        |failure| format!("{reason}.\nBefore that, {failure}"),
+    )
+}
