@@ -3,6 +3,8 @@
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "the helpers of a test")]
 
+mod claims;
+
 use std::{collections::BTreeSet, env, fs, io, panic, path::Path};
 
 use clap::Parser;
@@ -78,6 +80,7 @@ fn assert_case(name: &str, expected: &str, folder: &str, arguments: &str) -> Vec
     assert_eq!(verdict(&json), expected, "{name}:\n{text}");
 
     let items = |name: &str| json[name].as_array().unwrap().iter();
+    items("findings").for_each(|finding| claims::assert_supported(name, finding));
     let verdicts = texts(items("pairs").flat_map(|pair| pair["verdicts"].as_array().unwrap()));
     let anomalies = texts(items("findings").map(|finding| &finding["anomaly"]));
     let mut settings = insta::Settings::new();
