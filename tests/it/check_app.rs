@@ -1,5 +1,6 @@
 //! `locklab check-app`, run on the programs in `tests/check-app/`.
 
+mod accepting;
 mod cases;
 mod ci;
 mod coverage;
@@ -10,6 +11,7 @@ mod fixes;
 mod isolation;
 mod project_file;
 mod requests;
+mod run_counts;
 mod safety;
 mod search;
 mod symptoms;

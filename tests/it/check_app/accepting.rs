@@ -1,0 +1,73 @@
+//! `--accept` and `locklab-accepted.toml`.
+
+use std::{fs, path::Path};
+
+use tempfile::TempDir;
+
+use crate::support::{
+    check_app_command::{check_app, run},
+    repository,
+};
+
+const FILE: &str = "locklab-accepted.toml";
+
+fn project() -> TempDir {
+    let folder = tempfile::tempdir().unwrap();
+    for name in ["server.py", "locklab.toml"] {
+        let text = repository::read(&format!("tests/check-app/findings/{name}"));
+        fs::write(folder.path().join(name), text).unwrap();
+    }
+    folder
+}
+
+/// `grown` names the handler that the operation also runs.
+async fn check(folder: &Path, flags: &str, grown: &str) -> (i32, String) {
+    let mut command = check_app(&format!("--only view_and_more --budget 30 {flags}"));
+    command.current_dir(folder).env("GROWN", grown);
+    run(command).await
+}
+
+fn edit(path: &Path, change: impl FnOnce(String) -> String) {
+    fs::write(path, change(fs::read_to_string(path).unwrap())).unwrap();
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_entry_survives_moved_code_and_hides_no_new_race() {
+    let folder = project();
+    let folder = folder.path();
+    let (code, output) = check(folder, "--accept", "").await;
+    assert!(code == 0 && output.contains("Now accepted: Race"), "{output}");
+
+    edit(&folder.join(FILE), |text| {
+        text.replace("reason = \"\"", "reason = \"Only views\" # Really.")
+    });
+    edit(&folder.join("server.py"), |text| format!("\n\n\n{}", text.replace("id = 1", "id = 2")));
+    let (code, output) = check(folder, "", "").await;
+    assert!(code == 0 && output.contains("Reason: Only views"), "{output}");
+
+    // Another table, another column of the same table, and other statements on the same column.
+    for grown in ["find_or_create", "withdraw", "view_by_setting"] {
+        let (code, output) = check(folder, "", grown).await;
+        assert_eq!(code, 1, "{grown}: {output}");
+    }
+
+    let before = fs::read_to_string(folder.join(FILE)).unwrap();
+    assert_eq!(check(folder, "--accept", "withdraw").await.0, 0);
+    let after = fs::read_to_string(folder.join(FILE)).unwrap();
+    assert!(after.starts_with(&before) && after.contains("accounts.balance"), "{after}");
+    assert_eq!(check(folder, "", "withdraw").await.0, 0);
+
+    let (code, output) = check(folder, "", "").await;
+    assert!(code == 0 && output.contains("No longer found: `race` in view_and_more"), "{output}");
+}
+
+#[tokio::test]
+async fn a_damaged_file_is_refused_with_its_line_and_left_alone() {
+    let folder = project();
+    let text = "[[finding]]\nreason = \"mine\nverdict = \"race\"\n";
+    fs::write(folder.path().join(FILE), text).unwrap();
+    let (code, output) = check(folder.path(), "--accept", "").await;
+    assert!(code == 64 && output.contains(&format!("{FILE}, line 2:")), "{code}: {output}");
+    assert_eq!(fs::read_to_string(folder.path().join(FILE)).unwrap(), text);
+}
