@@ -9,6 +9,7 @@ mod external_server;
 mod fixes;
 #[cfg(target_os = "linux")]
 mod isolation;
+mod messages;
 mod project_file;
 mod requests;
 mod run_counts;

@@ -1,0 +1,3 @@
+//! Errors name their real cause, and warnings appear only where they apply.
+
+use crate::support::temp_project::{COUNTER, TempProject};
