@@ -37,8 +37,6 @@ use tokio::net::TcpListener;
 use tokio::task::JoinSet;
 use tokio_util::sync::CancellationToken;
 
-#[doc(hidden)]
-pub use self::proxy::fuzzing;
 use self::{
     diagnosis::explanation::Anomaly,
     judge::verdict::Verdict,
@@ -74,6 +72,9 @@ use crate::{
     },
 };
 use locklab_report::Report;
+
+#[doc(hidden)]
+pub use self::{proxy::fuzzing, waits::missed_limit};
 
 /// Receives what a check has to say before its report.
 pub struct Listener<'a> {

@@ -5,6 +5,7 @@
 use std::{
     cell::RefCell,
     io::{self, Write},
+    time::Duration,
 };
 
 use clap::{ArgMatches, Command};
@@ -136,4 +137,8 @@ impl Document for AppReport {
 
     /// The report already says so.
     fn mark_stopped(&mut self) {}
+
+    fn stall_margin() -> Option<Duration> {
+        app::missed_limit()
+    }
 }

@@ -3,9 +3,26 @@
 
 use std::collections::BTreeMap;
 
+use parking_lot::Mutex;
 use tokio::time::Duration;
 
 use crate::app::statement::parsed::Label;
+
+/// A process runs one check, so this is global.
+static MISSED: Mutex<Option<Duration>> = Mutex::new(None);
+
+/// Notes that something did not happen within `limit`, and returns that for the message.
+pub(crate) fn missed(limit: Duration) -> Duration {
+    let mut shortest = MISSED.lock();
+    *shortest = Some(shortest.map_or(limit, |shortest| shortest.min(limit)));
+    limit
+}
+
+/// The shortest time limit that the check has exceeded. A stall explains no other failure.
+#[must_use]
+pub fn missed_limit() -> Option<Duration> {
+    *MISSED.lock()
+}
 
 // Polling.
 

@@ -32,6 +32,12 @@ pub trait Document: Serialize {
 
     /// The user has interrupted the scenario.
     fn mark_stopped(&mut self);
+
+    /// The time limit that a stall may have used up, once the scenario has ended without a result.
+    /// `None` if no stall can explain that.
+    fn stall_margin() -> Option<Duration> {
+        Some(SETUP_MARGIN)
+    }
 }
 
 impl Document for Report {
@@ -92,7 +98,8 @@ async fn run_and_print<D: Document>(
     // A stall can also end an experiment before its checks, with a timeout or an expired lease.
     if is_unmeasured
         && !config.stop.is_cancelled()
-        && let Some(stall) = monitor.schedule(SETUP_MARGIN).excuse()
+        && let Some(margin) = D::stall_margin()
+        && let Some(stall) = monitor.schedule(margin).excuse()
     {
         writeln!(io::stderr(), "locklab: {stall}").ok();
     }

@@ -263,7 +263,7 @@ impl<'a, 'b> Actors<'a, 'b> {
             });
         format!(
             "a run did not end in {}: {}. If it is only slow, raise --patience",
-            seconds(self.testbed.commands.project.patience),
+            seconds(waits::missed(self.testbed.commands.project.patience)),
             busy.collect::<Vec<_>>().join(", and ")
         )
     }

@@ -32,7 +32,7 @@ pub(super) async fn start(
             None if Instant::now() > deadline => format!(
                 "the application did not listen on 127.0.0.1:$PORT in {}. Pass $PORT to it, \
                      in single quotes, or raise --patience",
-                seconds(commands.project.patience)
+                seconds(waits::missed(commands.project.patience))
             ),
             None => {
                 time::sleep(waits::TICK).await;

@@ -94,7 +94,8 @@ impl Commands<'_> {
 
     pub(crate) async fn await_exit(&self, process: &Process, timeout: Duration) -> bool {
         let mut changes = self.gate.subscribe();
-        time::timeout(timeout, changes.wait_for(|_| process.status().is_some())).await.is_ok()
+        let exit = time::timeout(timeout, changes.wait_for(|_| process.status().is_some()));
+        exit.await.map_err(|_| waits::missed(timeout)).is_ok()
     }
 
     /// Adds what the proxies saw, and the output of these programs, to the reason for a failure.

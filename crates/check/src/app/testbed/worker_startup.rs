@@ -67,7 +67,7 @@ pub(super) async fn start(
             let reason = format!(
                 "the worker connected to neither the test database nor Redis in {}. Its queue \
                  must be in one of them: make it use DATABASE_URL and REDIS_URL",
-                seconds(commands.project.patience)
+                seconds(waits::missed(commands.project.patience))
             );
             return Err(commands.explain(&reason, &[("worker", &workers[0])]).await);
         }

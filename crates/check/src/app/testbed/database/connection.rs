@@ -35,7 +35,7 @@ impl Connection {
         login.unwrap_or_else(|_| {
             inconclusive(format!(
                 "the database did not answer in {}",
-                seconds(waits::DATABASE_LOGIN)
+                seconds(waits::missed(waits::DATABASE_LOGIN))
             ))
         })
     }
@@ -79,7 +79,7 @@ impl Connection {
             Ok(rows) => Ok(rows?),
             Err(_) => inconclusive(format!(
                 "the database did not answer in {}",
-                seconds(waits::DATABASE_QUERY)
+                seconds(waits::missed(waits::DATABASE_QUERY))
             )),
         }
     }
