@@ -14,3 +14,22 @@ async fn a_stall_is_mentioned_only_after_a_missed_time_limit() {
     let (_, output) = project.check(&flags).await;
     assert!(output.contains("did not listen") && output.contains("Locklab stalled"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_command_that_exits_gets_the_advice_for_its_cause() {
+    let project = TempProject::new(&[("not-executable", "")]);
+    let setup = "--setup 'psql -Xc \"\"'";
+    for (flags, advice) in [
+        ("--setup ./missing".to_owned(), "was not found"),
+        (format!("{setup} --worker ./not-executable"), "is not executable"),
+        (format!("{setup} --serve 'python3 -c \"import missing\"'"), "Its output has the cause"),
+        (format!("{setup} --serve true"), "must stay in the foreground"),
+    ] {
+        let (code, output) = project.check(&format!("{flags} -- true")).await;
+        assert!(
+            code == 2 && output.contains(advice) && !output.contains("DATABASE_URL"),
+            "{output}"
+        );
+    }
+}

@@ -9,7 +9,7 @@ use tokio::{
 
 use crate::{
     app::{
-        testbed::commands::{Commands, Identity},
+        testbed::commands::{Commands, Identity, advice_on_exit},
         waits,
     },
     engine::{flags::seconds, inconclusive::Measured, process_group::Process},
@@ -26,8 +26,8 @@ pub(super) async fn start(
     while TcpStream::connect(identity.at.app).await.is_err() {
         let reason = match app.status() {
             Some(status) => format!(
-                "the application exited before it listened ({status}). The command of --serve \
-                     must stay in the foreground, and listen on $PORT, because it runs twice"
+                "the application exited before it listened ({status}). {}",
+                advice_on_exit(&app, status)
             ),
             None if Instant::now() > deadline => format!(
                 "the application did not listen on 127.0.0.1:$PORT in {}. Pass $PORT to it, \

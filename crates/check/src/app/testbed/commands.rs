@@ -4,6 +4,7 @@ use std::{
     collections::BTreeSet,
     ffi::{OsStr, OsString},
     net::{Ipv4Addr, SocketAddr, TcpListener},
+    process::ExitStatus,
 };
 
 use parking_lot::Mutex;
@@ -85,9 +86,11 @@ impl Commands<'_> {
                 seconds(waits::SETUP)
             ),
         };
-        if setup.status().is_some_and(|it| !it.success()) && !has_logged_in {
-            reason += ", and never logged in to the test database. Check that it uses \
-                DATABASE_URL, and that --db names its database";
+        if let Some(cause) = setup.status().and_then(shell_failure) {
+            reason += &format!(". {cause}");
+        } else if setup.status().is_some_and(|it| !it.success()) && !has_logged_in {
+            reason += ", and never logged in to the test database. If it failed to connect, check \
+                that it uses DATABASE_URL, and that --db names its database";
         }
         Err(self.explain(&reason, &[("setup", &setup)]).await)
     }
@@ -133,6 +136,31 @@ impl Commands<'_> {
             }
         }
         Inconclusive(text)
+    }
+}
+
+/// The cause, if a shell's exit code says that it could not start a program.
+fn shell_failure(status: ExitStatus) -> Option<&'static str> {
+    match status.code()? {
+        126 => Some("One of its programs is not executable. Check its permissions"),
+        127 => Some("One of its programs was not found. Install it, or correct its path"),
+        _ => None,
+    }
+}
+
+/// What to do about an application or a worker that has exited while it started.
+pub(super) fn advice_on_exit(process: &Process, status: ExitStatus) -> &'static str {
+    let output = process.output().to_lowercase();
+    match shell_failure(status) {
+        Some(cause) => cause,
+        None if status.success() => "Its command must stay in the foreground",
+        None if output.contains("already") || output.contains("eaddrinuse") => {
+            "Its command runs twice, so each copy needs its own port and pid file: use $PORT"
+        }
+        None if output.is_empty() => {
+            "It printed nothing. Run its command alone to see why it fails"
+        }
+        None => "Its output has the cause",
     }
 }
 

@@ -11,7 +11,7 @@ use crate::{
             idle_log::{IdleLog, IdleStatement},
         },
         run::ids::Slot,
-        testbed::commands::{Commands, Identity},
+        testbed::commands::{Commands, Identity, advice_on_exit},
         waits,
     },
     engine::{flags::seconds, inconclusive::Measured, process_group::Process},
@@ -32,10 +32,8 @@ pub(super) async fn start(
     loop {
         time::sleep(waits::WORKER_START_TICK).await;
         if let Some((worker, status)) = workers.iter().find_map(|it| Some((it, it.status()?))) {
-            let reason = format!(
-                "the worker exited ({status}). The command of --worker must stay in the \
-                 foreground, and must be able to run twice"
-            );
+            let reason =
+                format!("the worker exited ({status}). {}", advice_on_exit(worker, status));
             return Err(commands.explain(&reason, &[("worker", worker)]).await);
         }
         let (is_connected, count, is_polling) = {
