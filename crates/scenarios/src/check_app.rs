@@ -73,7 +73,7 @@ pub fn run<'a>(
             Ok(project) => project,
             Err(error) => return ci.finish(Err(ScenarioError::Usage(error))),
         };
-        if let Some(warning) = app::dotenv_warning() {
+        if let Some(warning) = app::server_warning(&project) {
             writeln!(io::stderr(), "locklab: warning: {warning}").ok();
         }
         let shows_notices = !output.quiet || project.is_recorded_by_hand();

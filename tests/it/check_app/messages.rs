@@ -1,6 +1,6 @@
 //! Errors name their real cause, and warnings appear only where they apply.
 
-use crate::support::temp_project::TempProject;
+use crate::support::{check_app_command::run, temp_project::TempProject};
 
 #[tokio::test]
 #[ignore = "slow"]
@@ -32,4 +32,27 @@ async fn a_command_that_exits_gets_the_advice_for_its_cause() {
             "{output}"
         );
     }
+}
+
+#[cfg(target_os = "linux")]
+#[tokio::test]
+#[ignore = "slow"]
+async fn only_a_server_that_commands_may_use_gets_a_warning() {
+    let project = TempProject::new(&[
+        (".env", "DATABASE_URL=postgres://127.0.0.1:1/shop"),
+        (
+            "config/database.yml",
+            "development:\n  adapter: postgresql\nproduction:\n  primary:\n    a: 1\n  queue:\n    a: 2",
+        ),
+    ]);
+    let (_, output) = project.check("--isolate --setup false -- true").await;
+    assert!(output.contains("setup command failed") && !output.contains("warning"), "{output}");
+    let mut command =
+        project.shell("exec locklab check-app --isolate --allow-port 1 --setup false -- true");
+    command.env("RAILS_ENV", "production");
+    let (_, output) = run(command).await;
+    assert!(
+        output.contains("names another server") && output.contains("several databases"),
+        "{output}"
+    );
 }

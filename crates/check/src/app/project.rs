@@ -7,6 +7,7 @@ pub(crate) mod ignored_data;
 pub(crate) mod init;
 pub(crate) mod operation;
 pub(crate) mod recorded_request;
+pub(crate) mod rails_databases;
 mod request_body;
 pub(crate) mod request_template;
 mod secrets;

@@ -8,9 +8,12 @@ use std::{
 };
 
 use crate::app::{
-    project::text_file,
+    project::{rails_databases, settings::Project, text_file},
     statement::dialect::Dialect,
-    testbed::database::login::{Login, encoded},
+    testbed::{
+        database::login::{Login, encoded},
+        isolation,
+    },
 };
 
 /// These take precedence over the variables that Locklab sets.
@@ -273,6 +276,21 @@ fn names_server(name: &str, value: &str) -> bool {
 /// values, which may be secrets.
 #[must_use]
 pub fn dotenv_warning() -> Option<String> {
+    let warnings = Vec::from_iter(variable_warnings().into_iter().chain(rails_warning()));
+    (!warnings.is_empty()).then(|| warnings.join(" "))
+}
+
+/// Like [`dotenv_warning`], without the servers that isolation keeps the commands from.
+#[must_use]
+pub fn server_warning(project: &Project) -> Option<String> {
+    if isolation::is_active() && project.allowed_ports.is_empty() {
+        rails_warning()
+    } else {
+        dotenv_warning()
+    }
+}
+
+fn variable_warnings() -> Vec<String> {
     let unused = SocketAddr::from(([127, 0, 0, 1], 0));
     let at = Addresses { database: unused, redis: unused, app: unused, stub: unused, smtp: unused };
     let replaced = BTreeMap::from_iter(Environment::new(Dialect::Postgres).variables(at, 1));
@@ -300,14 +318,18 @@ pub fn dotenv_warning() -> Option<String> {
             names.join(", ")
         )
     }));
-    if text_file::read("config/database.yml").contains("primary:") {
-        warnings.push(
-            "The file config/database.yml has several databases, and Rails applies DATABASE_URL \
-             only to the primary one. Make the others read DB_HOST and DB_PORT."
-                .to_owned(),
-        );
-    }
-    (!warnings.is_empty()).then(|| warnings.join(" "))
+    warnings
+}
+
+fn rails_warning() -> Option<String> {
+    let environment = env::var("RAILS_ENV").unwrap_or_else(|_| "development".to_owned());
+    let file = text_file::read("config/database.yml");
+    rails_databases::has_unreplaced_database(&file, &environment).then(|| {
+        format!(
+            "The file config/database.yml has several databases for {environment}, and Rails applies \
+             DATABASE_URL only to the primary one. Make the others read DB_HOST and DB_PORT."
+        )
+    })
 }
 
 #[cfg(test)]
