@@ -1,6 +1,9 @@
 //! Errors name their real cause, and warnings appear only where they apply.
 
-use crate::support::{check_app_command::run, temp_project::TempProject};
+use crate::support::{
+    check_app_command::run,
+    temp_project::{COUNTER, TempProject},
+};
 
 #[tokio::test]
 #[ignore = "slow"]
@@ -55,4 +58,21 @@ async fn only_a_server_that_commands_may_use_gets_a_warning() {
         output.contains("names another server") && output.contains("several databases"),
         "{output}"
     );
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_idle_worker_is_an_error_only_if_a_job_was_enqueued() {
+    let operations = r#"
+        worker = "while sleep 0.5; do echo LPOP mail; done | redis-cli -u $REDIS_URL"
+        [operations.restock]
+        run = "psql -Xqc 'UPDATE counters SET n = n + 5'"
+        [operations.checkout]
+        run = "psql -Xqc 'UPDATE counters SET n = n - 1'; redis-cli -u $REDIS_URL LPUSH other job"
+    "#;
+    let project = TempProject::new(&[("locklab.toml", &format!("{COUNTER}{operations}"))]);
+    let output = project.assert_passes("--only restock --budget 1").await;
+    assert!(output.contains("the worker was not checked"), "{output}");
+    let (code, output) = project.check("--only checkout --budget 1").await;
+    assert!(code == 2 && output.contains("ran no job"), "{output}");
 }

@@ -3,6 +3,7 @@
 pub(crate) mod actors;
 pub(crate) mod calibration;
 pub(crate) mod cast;
+pub(crate) mod enqueueing;
 pub(crate) mod exchange;
 pub(crate) mod exit;
 pub(crate) mod history;

@@ -13,6 +13,7 @@ use crate::{
         run::{
             calibration::Calibration,
             cast::Cast,
+            enqueueing::may_enqueue,
             ids::{Role, Slot},
             runner::Runner,
         },
@@ -373,7 +374,11 @@ impl<'a> Check<'a> {
         if self.context.project.worker.is_some() && !runs().any(|(_, run)| run.has_job()) {
             let reason = "the worker ran no job within 4 s of an operation. Check that it listens to the queue \
                 that the operation uses, that the job has no delay, and that the seed has no job of that kind";
-            return Err(runner.testbed.explain(reason, Slot::Worker1, None).await);
+            let polls = runner.testbed.gate().borrow().worker_idle.clone();
+            if runs().flat_map(|(_, run)| &run.steps).any(|step| may_enqueue(step, &polls)) {
+                return Err(runner.testbed.explain(reason, Slot::Worker1, None).await);
+            }
+            self.context.notify("No operation enqueued a job, so the worker was not checked.");
         }
         if self.result.pairs.iter().all(|it| it.skip.is_some()) {
             let reason = "the command always succeeds and changes no row that is compared, so a race would not \
