@@ -17,6 +17,8 @@ mod safety;
 mod search;
 mod symptoms;
 mod transparency;
+#[cfg(target_os = "linux")]
+mod unisolated;
 
 use std::fs;
 

@@ -17,6 +17,8 @@ use super::failure::Failure;
 
 /// With this, Ubuntu lets a process create a user namespace, but grants it nothing there.
 const APPARMOR: &str = "/proc/sys/kernel/apparmor_restrict_unprivileged_userns";
+const CONTAINER_ADVICE: &str = "A container needs the capabilities SYS_ADMIN and NET_ADMIN";
+const CAP_NET_ADMIN: u64 = 1 << 12;
 /// The index of the first interface of a new namespace.
 const LOOPBACK: u32 = 1;
 
@@ -27,11 +29,15 @@ pub(super) fn enter_mount() -> Result<(), Failure> {
     let group = getegid();
     let denied = |error| {
         Failure::Unavailable(format!(
-            "the system does not allow a new namespace ({error}). A container needs the capability \
-             SYS_ADMIN"
+            "the system does not allow a new namespace ({error}). {CONTAINER_ADVICE}"
         ))
     };
-    if user.is_root() {
+    if user.is_root() && !has_net_admin() {
+        // Found out first, because a network without its loopback interface cannot be left again.
+        return Err(Failure::Unavailable(format!(
+            "root may not set up a network. {CONTAINER_ADVICE}"
+        )));
+    } else if user.is_root() {
         unshare(CloneFlags::CLONE_NEWNS).map_err(denied)?;
     } else if fs::read_to_string(APPARMOR).is_ok_and(|it| it.trim() == "1") {
         return Err(Failure::Unavailable(
@@ -49,6 +55,14 @@ pub(super) fn enter_mount() -> Result<(), Failure> {
     // Otherwise, what is mounted here would also show outside.
     let flags = MsFlags::MS_REC | MsFlags::MS_SLAVE;
     mount(None::<&str>, "/", None::<&str>, flags, None::<&str>).map_err(denied)
+}
+
+/// True if that is unknown.
+fn has_net_admin() -> bool {
+    let status = fs::read_to_string("/proc/self/status").unwrap_or_default();
+    let mask = status.lines().find_map(|line| line.strip_prefix("CapEff:"));
+    let mask = mask.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
+    mask.is_none_or(|mask| mask & CAP_NET_ADMIN != 0)
 }
 
 /// Moves this thread, and those that it starts, into an empty network.
