@@ -74,7 +74,7 @@ use crate::{
 use locklab_report::Report;
 
 #[doc(hidden)]
-pub use self::{proxy::fuzzing, testbed::environment::server_warning, waits::missed_limit};
+pub use self::{proxy::fuzzing, testbed::environment::{is_ci, server_warning}, waits::missed_limit};
 
 /// Receives what a check has to say before its report.
 pub struct Listener<'a> {

@@ -4,7 +4,7 @@
 
 use std::{
     cell::RefCell,
-    io::{self, Write},
+    io::{self, IsTerminal, Write},
     time::Duration,
 };
 
@@ -51,8 +51,29 @@ fn try_isolate(matches: &ArgMatches) -> Result<(), ScenarioError> {
         && let Some(warning) = app::isolate(&project).map_err(ScenarioError::NotMeasured)?
     {
         writeln!(io::stderr(), "locklab: warning: {warning}").ok();
+        if io::stdin().is_terminal() && io::stderr().is_terminal() && !app::is_ci() {
+            return ask_to_go_on();
+        }
     }
     Ok(())
+}
+
+/// A setup may drop tables, so a person at a terminal decides whether it runs without isolation.
+fn ask_to_go_on() -> Result<(), ScenarioError> {
+    write!(
+        io::stderr(),
+        "If your setup ignores DATABASE_URL, it changes your real database. Run it anyway? [y/N] "
+    )?;
+    let mut answer = String::new();
+    io::stdin().read_line(&mut answer).ok();
+    if ["y", "yes"].contains(&answer.trim().to_lowercase().as_str()) {
+        return Ok(());
+    }
+    Err(ScenarioError::NotMeasured(
+        "no command was run. To run them without isolation and without this question, pass \
+         --no-isolate, or set `isolate = false`"
+            .to_owned(),
+    ))
 }
 
 /// Runs the subcommand, shows its report, and returns the exit code.

@@ -218,6 +218,13 @@ fn dialect(scheme: &str) -> Option<Dialect> {
     postgres.or(is(&["mysql", "mariadb", "trilogy"]).then_some(Dialect::Mysql))
 }
 
+/// Whether a CI system runs this process. Some give it a terminal at which nobody answers.
+#[must_use]
+pub fn is_ci() -> bool {
+    let is_set = |name| env::var(name).is_ok_and(|it| !["", "0", "false"].contains(&it.as_str()));
+    ["CI", "BUILD_NUMBER", "TEAMCITY_VERSION", "TF_BUILD"].into_iter().any(is_set)
+}
+
 /// The folder in which the user's programs cache data.
 pub(crate) fn cache_folder() -> Option<PathBuf> {
     let absolute = |name| env::var_os(name).map(PathBuf::from).filter(|it| it.is_absolute());
