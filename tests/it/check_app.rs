@@ -7,6 +7,7 @@ mod coverage;
 mod examples;
 mod external_server;
 mod fixes;
+mod init;
 #[cfg(target_os = "linux")]
 mod isolation;
 mod messages;

@@ -21,7 +21,7 @@ async fn init_writes_a_valid_file_for_each_framework_and_overwrites_none() {
         ("manage.py", "manage.py runserver"),
         ("bin/rails", "bin/rails server"),
         ("artisan", "artisan migrate"),
-        ("package.json", "npm start"),
+        ("package.json", "# serve = "),
     ] {
         let folder = tempfile::tempdir().unwrap();
         let folder = folder.path();

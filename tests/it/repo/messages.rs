@@ -29,7 +29,7 @@ const FOREIGN: &[(&str, &str)] = &[
     ("crates/check/src/app/project/example.rs", "--local"),
     ("crates/check/src/app/testbed/exit_code_probe.rs", "--fail"),
     ("crates/check/src/app/testbed/commands.rs", "--skip-ssl"),
-    ("crates/check/src/app/project/init.rs", "--"),
+    ("crates/check/src/app/project/init", "--"),
     ("crates/check/src/app/report/headline.rs", "--concurrency"),
     ("crates/check/src/app/testbed/database/mysql.rs", "--"),
     ("help of check-app", "/"),

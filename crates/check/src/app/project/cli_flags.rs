@@ -59,7 +59,8 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "FRAMEWORK", conflicts_with_all = ["command", "setup", "serve"])]
     pub(crate) example: Option<Framework>,
 
-    /// Write locklab.toml for the Django, Rails, Laravel or Node project in this folder
+    /// Write locklab.toml for the project in this folder. It knows Django, FastAPI, Flask, Rails,
+    /// Laravel, Node, Spring Boot and Go, and writes a template for any other
     #[arg(long, conflicts_with_all = ["command", "example"])]
     pub(crate) init: bool,
 

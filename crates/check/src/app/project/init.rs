@@ -1,24 +1,32 @@
 //! `--init`: writes a `locklab.toml` for the project in the working directory.
 
+mod backend;
+mod database;
+mod folder;
+mod go;
+mod laravel;
+mod node;
+mod python;
+mod rails;
+mod spring;
+
 use std::{
-    fs::{self, OpenOptions},
+    cmp::Reverse,
+    fs::OpenOptions,
     io::{self, Write},
-    path::Path,
 };
 
-use crate::app::project::{cli_flags::CheckAppArgs, text_file, toml_file::NAME};
+use self::{backend::Backend, folder::Folder};
+use crate::app::{
+    project::{cli_flags::CheckAppArgs, toml_file::NAME},
+    statement::dialect::Dialect,
+};
 
-/// The files in which a project names its libraries.
-const MANIFESTS: [&str; 8] = [
-    "requirements.txt",
-    "pyproject.toml",
-    "Pipfile",
-    "Gemfile",
-    "package.json",
-    "prisma/schema.prisma",
-    ".env",
-    ".env.example",
-];
+/// Node comes last, because other projects have a `package.json` for their front end.
+const DETECTORS: [fn(&Folder) -> Option<Backend>; 6] =
+    [python::detect, rails::detect, laravel::detect, spring::detect, go::detect, node::detect];
+/// Deep enough for `apps/api`.
+const DEPTH_MAX: usize = 2;
 const OPERATIONS: &str = r#"
 # Replace this with your own operations. Every pair is checked, and each operation against itself.
 [operations.checkout]
@@ -30,57 +38,46 @@ json = { customer = "$BUYER" }
 # idempotent = true          # twice must equal once, also after a crash
 "#;
 
-struct Template {
-    framework: &'static str,
-    /// What the project must do to use the test servers.
-    remark: &'static str,
-    setup: String,
-    inputs: &'static [&'static str],
-    serve: String,
-    worker: String,
-    has_worker: bool,
-}
-
 /// Writes the file if `args` asks for it, and returns the instructions for the user.
 ///
 /// # Errors
-/// The file exists or cannot be written, or the project is of no known kind.
+/// The file exists or cannot be written.
 #[must_use]
 pub fn write_project_file(args: &CheckAppArgs) -> Option<Result<String, String>> {
     args.init.then(|| write(args))
 }
 
 fn write(args: &CheckAppArgs) -> Result<String, String> {
-    let manifests = MANIFESTS.map(text_file::read);
-    let manifests = manifests.join("\n").to_lowercase();
-    let uses = |names: &[&str]| names.iter().any(|name| manifests.contains(name));
-    let template = template(&uses).ok_or(
-        "this folder has no manage.py, bin/rails, artisan or package.json. Run this in the root of \
-         your project, or write locklab.toml as docs/check-app.md shows",
-    )?;
-    let Template { framework, remark, setup, inputs, serve, worker, has_worker } = template;
-    let is_mysql =
-        uses(&["mysql", "mariadb", "trilogy"]) && !uses(&["psycopg", "postgres", "pgsql"]);
-    let db = match (args.given.has("db"), is_mysql) {
-        (true, _) => args.db.to_string(),
-        (false, true) => "mysql".to_owned(),
-        (false, false) => "postgres".to_owned(),
+    let folders = Folder::default().descendants(DEPTH_MAX);
+    let found =
+        folders.iter().flat_map(|folder| DETECTORS.iter().filter_map(|detect| detect(folder)));
+    let mut others: Vec<Backend> = found.collect();
+    others.sort_by_key(|backend| Reverse((backend.confidence, backend.serve.is_some())));
+    let mut backend = if others.is_empty() {
+        let remark =
+            "Your commands must connect to DATABASE_URL and REDIS_URL, and listen on PORT.";
+        Backend::new("", &Folder::default(), remark, &[])
+    } else {
+        others.remove(0)
     };
-    let comment = if has_worker { "" } else { "# " };
-    // Rust's quoting of these plain texts is valid TOML.
-    let text = format!(
-        "# `locklab check-app` reads this file.\n# {remark}\ndb = {db:?}\n\n\
-         # Creates the tables and the seed data, such as the last unit of a product.\n\
-         setup = {setup:?}\n\
-         # Reuses the seed until one of these files changes. List every file that the setup reads.\n\
-         # setup-inputs = {inputs:?}\n\nserve = {serve:?}\n{comment}worker = {worker:?}\n{OPERATIONS}"
-    );
+    // A Node workspace may keep its schema in a package of its own.
+    let library = others.iter().find(|other| {
+        [backend.framework, other.framework] == ["Node"; 2]
+            && backend.setup.is_empty()
+            && other.serve.is_none()
+            && !other.setup.is_empty()
+    });
+    let home = library.unwrap_or(&backend).folder.clone();
+    let db =
+        if args.given.has("db") { args.db } else { choose_database(&home, &mut backend.remarks) };
+    spring::add_profile(&mut backend, db);
+    database::add_variables(&mut backend, db);
+    database::add_setup(&mut backend, db);
+    let migrator = library.unwrap_or(&backend);
+    let text = file_text(&backend, migrator, db);
     let file = OpenOptions::new().write(true).create_new(true).open(NAME);
     match file.and_then(|mut file| file.write_all(text.as_bytes())) {
-        Ok(()) => Ok(format!(
-            "Wrote {NAME} for this {framework} project. Add your seed data to `setup`, and replace \
-             the sample operation. Then run:\n\n  locklab check-app\n"
-        )),
+        Ok(()) => Ok(instructions(&backend, migrator, &others)),
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             Err(format!("{NAME} already exists, and was left unchanged"))
         }
@@ -88,69 +85,79 @@ fn write(args: &CheckAppArgs) -> Result<String, String> {
     }
 }
 
-fn template(uses: &dyn Fn(&[&str]) -> bool) -> Option<Template> {
-    let has = |path: &str| Path::new(path).exists();
-    Some(if has("manage.py") {
-        let python = if has(".venv/bin/python") { ".venv/bin/python" } else { "python3" };
-        let package = celery_package();
-        Template {
-            framework: "Django",
-            remark: "Your settings must read DATABASE_URL, or DB_HOST and DB_PORT, and REDIS_URL.",
-            setup: format!("{python} manage.py migrate"),
-            inputs: &["**/migrations/*.py", "**/fixtures/*"],
-            serve: format!("{python} manage.py runserver --noreload $PORT"),
-            worker: format!(
-                "{python} -m celery -A {} worker --pool solo -n worker$PORT",
-                package.as_deref().unwrap_or("project")
-            ),
-            has_worker: package.is_some(),
-        }
-    } else if has("bin/rails") {
-        Template {
-            framework: "Rails",
-            remark: "Rails reads DATABASE_URL. For MySQL, export DATABASE_URL=mysql2:// first.",
-            setup: "bin/rails db:schema:load db:seed".to_owned(),
-            inputs: &["db/schema.rb", "db/seeds.rb"],
-            serve: "bin/rails server -p $PORT -P tmp/$PORT.pid".to_owned(),
-            worker: "bundle exec sidekiq --concurrency 1".to_owned(),
-            has_worker: uses(&["sidekiq"]),
-        }
-    } else if has("artisan") {
-        Template {
-            framework: "Laravel",
-            remark: "A cached configuration would use your real database, so the setup clears it.",
-            setup: "php artisan config:clear && php artisan migrate --force --seed".to_owned(),
-            inputs: &["database/**/*.php", "bootstrap/cache/config.php"],
-            serve: "php -S 127.0.0.1:$PORT -t public".to_owned(),
-            worker: "php artisan queue:work --sleep 1".to_owned(),
-            has_worker: has("app/Jobs"),
-        }
-    } else if has("package.json") {
-        let (setup, inputs): (_, &[&str]) = if has("prisma") {
-            ("npx prisma migrate deploy", &["prisma/**/*"])
-        } else if uses(&["\"knex\""]) {
-            ("npx knex migrate:latest && npx knex seed:run", &["migrations/*", "seeds/*"])
-        } else {
-            ("npm run migrate", &["migrations/*"])
-        };
-        Template {
-            framework: "Node",
-            remark: "Pass DATABASE_URL and REDIS_URL to your clients, and listen on PORT.",
-            setup: setup.to_owned(),
-            inputs,
-            serve: "npm start".to_owned(),
-            worker: "npm run worker".to_owned(),
-            has_worker: uses(&["\"worker\":"]),
-        }
-    } else {
-        return None;
+fn choose_database(folder: &Folder, remarks: &mut Vec<String>) -> Dialect {
+    database::detect(folder).unwrap_or_else(|unsupported| {
+        remarks.push(match unsupported {
+            Some(name) => format!("Your project names {name}, but a check needs PostgreSQL or MySQL. Add a driver for one."),
+            None => "Your configuration does not name one database. For MySQL, change `db`.".to_owned(),
+        });
+        Dialect::Postgres
     })
 }
 
-/// The package with a `celery.py`.
-fn celery_package() -> Option<String> {
-    let folders =
-        fs::read_dir(".").ok()?.flatten().filter(|it| it.path().join("celery.py").is_file());
-    let mut names = folders.filter_map(|it| it.file_name().into_string().ok());
-    names.find(|name| name.chars().all(|it| it.is_ascii_alphanumeric() || it == '_'))
+/// `migrator` is the backend that has the setup.
+fn file_text(backend: &Backend, migrator: &Backend, db: Dialect) -> String {
+    let key = |name: &str, owner: &Backend, command: Option<&String>, sample: &str| match command {
+        Some(command) => format!("{name} = {}", string(&owner.command(command))),
+        None => format!("# {name} = {}", string(&owner.command(sample))),
+    };
+    let setup = (!migrator.setup.is_empty()).then(|| migrator.setup.join(" && "));
+    let home = glob::Pattern::escape(&migrator.folder.0);
+    let patterns = migrator.inputs.iter().map(|pattern| format!("{home}{pattern}"));
+    let has_match =
+        |pattern: &String| glob::glob(pattern).is_ok_and(|mut paths| paths.next().is_some());
+    let inputs: Vec<String> = patterns.filter(has_match).map(|pattern| string(&pattern)).collect();
+    let remarks: String = backend.remarks.iter().map(|remark| format!("# {remark}\n")).collect();
+    format!(
+        "# `locklab check-app` reads this file.\n{remarks}db = \"{db}\"\n\n\
+         # A setup may drop tables, so nothing runs unless it is kept from your real servers.\n\
+         # That needs Linux. Elsewhere, pass --no-isolate.\n\
+         isolate = true\n\n\
+         # Creates the tables and the seed data, such as the last unit of a product.\n{}\n\
+         # Reuses the seed until one of these files changes. List every file that the setup reads.\n\
+         # setup-inputs = [{}]\n\n\
+         # Each runs twice, in the foreground.\n{}\n{}\n{OPERATIONS}",
+        key("setup", migrator, setup.as_ref(), "./migrate-and-seed.sh"),
+        inputs.join(", "),
+        key("serve", backend, backend.serve.as_ref(), "./server --port $PORT"),
+        key("worker", backend, backend.worker.as_ref(), "./worker"),
+    )
+}
+
+/// A string of JSON is one of TOML too.
+fn string(text: &str) -> String {
+    serde_json::Value::from(text).to_string()
+}
+
+fn instructions(backend: &Backend, migrator: &Backend, others: &[Backend]) -> String {
+    let name = |backend: &Backend| match backend.folder.0.as_str() {
+        "" => format!("this {} project", backend.framework),
+        path => format!("the {} project in {path}", backend.framework),
+    };
+    let mut lines = vec![match backend.framework {
+        "" => format!("Found no backend of a known kind, so {NAME} is a template."),
+        _ => format!("Wrote {NAME} for {}.", name(backend)),
+    }];
+    let rivals = others.iter().filter(|it| {
+        it.confidence == backend.confidence && it.serve.is_some() && it.folder != backend.folder
+    });
+    lines.extend(
+        rivals.take(3).map(|other| format!("To check {} instead, run --init there.", name(other))),
+    );
+    lines.extend(backend.remarks.iter().cloned());
+    lines.push(match migrator.setup[..] {
+        [] => "Found no command to migrate the database: fill in `setup`, with your seed data."
+            .to_owned(),
+        _ => "Add your seed data to `setup`.".to_owned(),
+    });
+    lines.extend(
+        backend
+            .serve
+            .is_none()
+            .then(|| "Found no command that starts the server: fill in `serve`.".to_owned()),
+    );
+    format!(
+        "{}\nReplace the sample operation. Then run:\n\n  locklab check-app\n",
+        lines.join("\n")
+    )
 }

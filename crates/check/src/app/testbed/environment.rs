@@ -8,7 +8,7 @@ use std::{
 };
 
 use crate::app::{
-    project::{rails_databases, settings::Project, text_file},
+    project::{dotenv, rails_databases, settings::Project, text_file},
     statement::dialect::Dialect,
     testbed::{
         database::login::{Login, encoded},
@@ -234,33 +234,13 @@ pub(crate) fn cache_folder() -> Option<PathBuf> {
 /// Each variable with the file that sets it, if any. A later one overrides an earlier one.
 fn user_variables() -> impl Iterator<Item = (Option<&'static str>, String, String)> {
     let files = DOTENV_FILES.into_iter().flat_map(|file| {
-        parse_dotenv(&text_file::read(file))
+        dotenv::parse(&text_file::read(file))
             .into_iter()
             .map(move |(name, it)| (Some(file), name, it))
     });
     let inherited = env::vars_os()
         .filter_map(|(name, it)| Some((None, name.into_string().ok()?, it.into_string().ok()?)));
     files.chain(inherited)
-}
-
-/// Skips what it does not understand: each framework has its own syntax.
-fn parse_dotenv(text: &str) -> Vec<(String, String)> {
-    let variable = |line: &str| {
-        let (name, value) = line.trim().trim_start_matches("export ").split_once('=')?;
-        let name = name.trim();
-        let is_name =
-            !name.is_empty() && name.chars().all(|it| it.is_ascii_alphanumeric() || it == '_');
-        is_name.then(|| (name.to_owned(), dotenv_value(value.trim()).to_owned()))
-    };
-    text.trim_start_matches('\u{feff}').split(['\n', '\r']).filter_map(variable).collect()
-}
-
-/// A value without its quotes, and without a comment after it.
-fn dotenv_value(text: &str) -> &str {
-    match text.chars().next() {
-        Some(quote @ ('"' | '\'')) => text[1..].split(quote).next().unwrap_or_default(),
-        _ => text.split(" #").next().unwrap_or_default().trim_end(),
-    }
 }
 
 /// Whether a variable tells a program where a database, a cache or a broker is.
@@ -347,7 +327,7 @@ mod tests {
         let environment = Environment {
             login: Login::embedded("p"),
             redis_password: "r".to_owned(),
-            ..Environment::with_variables(Dialect::Postgres, parse_dotenv(file).into_iter())
+            ..Environment::with_variables(Dialect::Postgres, dotenv::parse(file).into_iter())
         };
         let [database, redis, app] = [1, 2, 3].map(|port| SocketAddr::from(([127, 0, 0, 1], port)));
         let at = Addresses { database, redis, app, stub: app, smtp: app };
@@ -399,7 +379,7 @@ mod tests {
 
     #[test]
     fn a_comment_is_no_part_of_a_value() {
-        let values = parse_dotenv("A=\"x?y=1\" # local\nB=redis://h/1 # cache\nC='a # b'\nD=a#b");
+        let values = dotenv::parse("A=\"x?y=1\" # local\nB=redis://h/1 # cache\nC='a # b'\nD=a#b");
         let values: Vec<&str> = values.iter().map(|(_, it)| it.as_str()).collect();
         assert_eq!(values, ["x?y=1", "redis://h/1", "a # b", "a#b"]);
     }
