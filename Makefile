@@ -111,11 +111,16 @@ install-examples:
 	@scripts/pypi aioredlock aioredlock==0.7.3
 	@scripts/pypi dramatiq dramatiq==2.2.1
 	@scripts/pypi huey huey==3.5.5
+	@scripts/pypi fastapi fastapi==0.169.1
+	@scripts/pypi uvicorn uvicorn==0.58.0
+	@scripts/pypi asyncpg asyncpg==0.32.0
 	@scripts/pypi websockets websockets==17.4
 	@scripts/pypi tooz tooz==9.2.0
 	@scripts/pypi schemathesis schemathesis==4.32.5
 	@ruby -e 'gem "sidekiq"' 2>/dev/null || scripts/need - ruby-sidekiq
 	@ruby -e 'gem "railties"' 2>/dev/null || scripts/need - ruby-railties
+	@ruby -e 'gem "puma"' 2>/dev/null || scripts/need - puma
+	@scripts/need bundle ruby-bundler
 	@ruby -e 'gem "webrick"' 2>/dev/null || scripts/need - ruby-webrick
 	@ruby -e 'gem "puma"' 2>/dev/null || scripts/need - puma
 	@ruby -e 'gem "activerecord"' 2>/dev/null || scripts/need - ruby-activerecord

@@ -7,6 +7,8 @@ mod coverage;
 mod examples;
 mod external_server;
 mod fixes;
+#[cfg(target_os = "linux")]
+mod frameworks;
 mod init;
 #[cfg(target_os = "linux")]
 mod isolation;

@@ -1,0 +1,1 @@
+Account.create!(balance: 0)
