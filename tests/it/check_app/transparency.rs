@@ -139,3 +139,36 @@ raise SystemExit(cursor.rowcount != 1)
 "#;
     on_mysql("CREATE TABLE counters AS SELECT 0 AS n", operation).assert_passes("--budget 4").await;
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_restarted_application_finds_its_pid_file_stale() {
+    let app = r#"
+import os, subprocess
+from http.server import BaseHTTPRequestHandler, HTTPServer
+name = os.environ["PORT"] + ".pid"
+if os.path.exists(name):
+    assert not os.path.exists("/proc/" + open(name).read()), "a server is already running"
+    open("restarted", "w").close()
+with open(name, "w") as file:
+    file.write(str(os.getpid()))
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        subprocess.run(["psql", "-Xqc", "UPDATE counters SET n = 1", "-c", "UPDATE counters SET n = 2"], check=True)
+        self.send_response(204)
+        self.end_headers()
+
+HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
+"#;
+    // Each crash kills the shell together with its child.
+    let file = format!(
+        "{COUNTER}serve = 'python3 app.py; exit'\n[operations.a]\nrequest = 'POST /'\nidempotent = true"
+    );
+    let project = TempProject::new(&[("locklab.toml", &file), ("app.py", app)]);
+    let (code, output) = project.check("--budget 4").await;
+    assert!(
+        !output.contains("already running") && project.path().join("restarted").exists(),
+        "{code}: {output}"
+    );
+}

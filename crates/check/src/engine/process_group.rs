@@ -147,6 +147,25 @@ impl Process {
         }
     }
 
+    /// Kills the processes, and waits briefly until they are gone. Locklab adopts those whose parent
+    /// died first, and as zombies they would still seem to hold their pid files.
+    pub(crate) async fn end(self) {
+        let mut processes = self.tree();
+        // The runtime reaps these itself.
+        let spawned = [Some(self.leader), pid(&self.guard)];
+        drop(self);
+        for _ in 0..500 {
+            for process in processes.iter().filter(|process| !spawned.contains(&Some(**process))) {
+                waitpid(*process, Some(WaitPidFlag::WNOHANG)).ok();
+            }
+            processes.retain(|process| kill(*process, None).is_ok());
+            if processes.is_empty() {
+                break;
+            }
+            time::sleep(Duration::from_millis(2)).await;
+        }
+    }
+
     /// Whether a signal or a debugger has stopped one of the processes.
     pub(crate) fn is_stopped(&self) -> bool {
         self.tree().into_iter().any(proc::is_stopped)

@@ -476,7 +476,9 @@ impl<'a, 'b> Actors<'a, 'b> {
     async fn crash(&mut self, slot: Slot) -> Measured<()> {
         self.operations[slot] =
             OperationState { ended: Some(Instant::now()), ..OperationState::default() };
-        self.testbed.processes[slot] = None;
+        if let Some(process) = self.testbed.processes[slot].take() {
+            process.end().await;
+        }
         self.testbed.gate().discard(slot);
         self.events.push(Event::Crashed(slot));
         self.testbed.stop(&[slot]).await

@@ -9,7 +9,7 @@ use std::{
 };
 
 use enum_map::EnumMap;
-use futures_util::future::try_join;
+use futures_util::future::{join_all, try_join};
 use tokio::{
     task::JoinSet,
     time::{self, Instant},
@@ -337,7 +337,8 @@ impl<'a> Testbed<'a> {
 
     /// Kills the processes of these slots, and waits until their locks are released.
     pub(crate) async fn stop(&mut self, slots: &[Slot]) -> Measured<()> {
-        slots.iter().for_each(|slot| self.processes[*slot] = None);
+        let processes = slots.iter().filter_map(|slot| self.processes[*slot].take());
+        join_all(processes.map(Process::end)).await;
         self.gate().record_stop(slots);
         self.await_disconnects(slots).await
     }
