@@ -1,0 +1,214 @@
+//! Takes one check through its stages: the testbed, a recording, the search, the diagnosis, and the
+//! report.
+
+use std::{
+    cell::Cell,
+    io::{self, IsTerminal},
+};
+
+use tokio::{net::TcpListener, task::JoinSet};
+use tokio_util::sync::CancellationToken;
+
+use crate::{
+    app::{
+        judge::verdict::Severity,
+        project::{
+            accepted::{self, Fingerprint},
+            settings::Project,
+        },
+        proxy::public_relay::PublicRelay,
+        recording::clients,
+        report::{document::AppReport, finding_title},
+        run::{cast::Cast, ids::Slot},
+        search::{
+            findings::{CheckResult, Finding},
+            pairs::Check,
+            saved_runs::SavedCheck,
+        },
+        testbed::{
+            context::Context, database::external::ExternalServer, files::Files, isolation,
+            public_port,
+        },
+    },
+    engine::{
+        inconclusive::{Inconclusive, Measured, unless_stopped},
+        process_group::reap_after,
+    },
+};
+
+/// Receives what a check has to say before its report.
+pub struct Listener<'a> {
+    /// The current step.
+    pub progress: &'a dyn Fn(String),
+    /// A line that should stay on the screen.
+    pub notice: &'a dyn Fn(&str),
+    /// The report so far, before each fix is tried. Its text is the start of the final text.
+    pub preview: &'a dyn Fn(&AppReport),
+}
+
+/// Opens the way to the servers that the user has named, and cleans up on them afterwards.
+pub(super) async fn with_outside_servers(
+    project: &Project,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+) -> Measured<AppReport> {
+    let mut forwarders = JoinSet::new();
+    for &port in project.allowed_ports.iter().filter(|_| isolation::is_active()) {
+        isolation::forward(&mut forwarders, port, ("localhost".to_owned(), port)).await?;
+    }
+    let mut context = Context::new(project, listener.progress, listener.notice);
+    context.files = Files::open(&project.files, listener.notice)?.into();
+    let mut listeners = Vec::new();
+    if let Some(recording) = &project.recording {
+        let (address, bound) = public_port::open(recording.port).await?;
+        context.public_address = Some(address);
+        listeners = bound;
+    }
+    if let Some(url) = &project.db_server {
+        context.external = Some(ExternalServer::connect(url).await?);
+    }
+    let report = reap_after(attempt_until_done(&context, stop, listener, listeners)).await;
+    if let Some(server) = &context.external
+        && let Err(Inconclusive(reason)) = server.drop_all().await
+    {
+        context.notify(&reason);
+    }
+    if let (Err(Inconclusive(reason)), Some(path)) = (&report, &project.runs_file) {
+        SavedCheck::Unchecked(reason.clone()).write(path)?;
+    }
+    report
+}
+
+/// Starts over, once, if the undo log turns out not to suffice.
+async fn attempt_until_done(
+    context: &Context<'_>,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+    public: Vec<TcpListener>,
+) -> Measured<AppReport> {
+    let report = attempt(context, stop, listener, public).await;
+    let Some(reason) = context.copy_reason() else { return report };
+    context.notify(&format!(
+        "Starting over, with a fresh copy of the database for each run: {reason}."
+    ));
+    attempt(context, stop, listener, Vec::new()).await
+}
+
+/// `public` are the listeners at the address of a recording.
+async fn attempt(
+    context: &Context<'_>,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+    public: Vec<TcpListener>,
+) -> Measured<AppReport> {
+    let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
+    let testbed = &check.runners[0].testbed;
+    let mut relay = PublicRelay::start(
+        public,
+        testbed.gate(),
+        Slot::OPERATIONS.map(|slot| testbed.addresses[&slot].app),
+    );
+    if let Some((settings, address)) =
+        context.project.recording.as_ref().zip(context.public_address)
+    {
+        unless_stopped(stop, Box::pin(check.record(settings, &mut relay, address))).await?;
+    }
+    let mut report = search(&mut check, stop, listener).await?;
+    while wants_another_check(&check, &report, stop, listener).await {
+        match unless_stopped(stop, Box::pin(check.repeat_failed_pairs())).await {
+            Ok(()) => report = search(&mut check, stop, listener).await?,
+            Err(Inconclusive(reason)) => {
+                context.notify(&format!("The findings were not checked again: {reason}"));
+            }
+        }
+    }
+    Ok(report)
+}
+
+/// A recording by hand is not lost with its report: the user may fix the code, and check the
+/// findings again.
+async fn wants_another_check(
+    check: &Check<'_>,
+    report: &AppReport,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+) -> bool {
+    let has_failure = check.result.pairs.iter().any(|pair| pair.failures().next().is_some());
+    if !has_failure
+        || !check.context.project.is_recorded_by_hand()
+        || !io::stdin().is_terminal()
+        || stop.is_cancelled()
+    {
+        return false;
+    }
+    (listener.preview)(report);
+    check.context.set_status(String::new());
+    check.context.notify("To check these findings again, fix your code and press Enter. To quit, type q and press Enter.");
+    check.context.progress("Waiting for your fix");
+    matches!(stop.run_until_cancelled(clients::read_line()).await, Some(Ok(Some(line))) if line.trim().is_empty())
+}
+
+/// Searches the pairs, diagnoses their findings, and makes the report.
+async fn search(
+    check: &mut Check<'_>,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+) -> Measured<AppReport> {
+    let context = check.context;
+    let had_undo_log = context.copy_reason().is_none();
+    let is_first = Cell::new(true);
+    let announce = |finding: &Finding, cast: &Cast<'_>| {
+        let hint = if is_first.replace(false) {
+            " The check goes on; Ctrl-C prints the report so far."
+        } else {
+            ""
+        };
+        context.notify(&format!(
+            "Found `{}`. {}{hint}",
+            finding.harm.verdict,
+            finding_title::headline(finding, cast)
+        ));
+    };
+    let searched = unless_stopped(stop, Box::pin(check.search(&announce))).await;
+    if had_undo_log && context.copy_reason().is_some()
+        || check.result.pairs.is_empty() && searched.is_err()
+    {
+        return Err(searched
+            .err()
+            .unwrap_or_else(|| Inconclusive("no pair was checked".to_owned())));
+    }
+    if let Err(Inconclusive(reason)) = searched {
+        check.abort(reason);
+    } else {
+        let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
+        // The verdict stands, even if the user does not wait for its diagnosis.
+        if let Err(Inconclusive(reason)) =
+            unless_stopped(stop, Box::pin(check.follow_up(&preview))).await
+        {
+            context.notify(&format!("The search for source lines and fixes ended early: {reason}"));
+        }
+        check.abandon_fixes();
+    }
+    accept(&check.result).map_err(Inconclusive)?;
+    if let Some(path) = &context.project.runs_file {
+        let catalog = check.runners[0].testbed.gate().borrow().catalog.as_deref().cloned();
+        SavedCheck::of(check.result(), catalog.unwrap_or_default()).write(path)?;
+    }
+    Ok(AppReport::of(check.result()))
+}
+
+/// Adds the findings that `--accept` has accepted to their file.
+fn accept(result: &CheckResult<'_>) -> Result<(), String> {
+    let mut new: Vec<(Fingerprint, String)> = Vec::new();
+    for (place, finding) in
+        result.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted)
+    {
+        let is_known = result.project.accepted_entry(&finding.fingerprint).is_some()
+            || new.iter().any(|(other, _)| other.covers(&finding.fingerprint));
+        if !is_known {
+            let title = finding_title::headline(finding, &result.pairs[place.pair].baseline.cast);
+            new.push((finding.fingerprint.clone(), result.project.mask(&title)));
+        }
+    }
+    if new.is_empty() { Ok(()) } else { accepted::add(&new) }
+}
