@@ -143,7 +143,14 @@ fn links_resolve() {
         headings.map(anchor).collect()
     };
     let pages = files("docs", "md").into_iter().map(|(path, _)| path);
-    let others = ["README.md", "CONTRIBUTING.md", "SECURITY.md", "load-tests/README.md"];
+    let others = [
+        "README.md",
+        "CHANGELOG.md",
+        "CONTRIBUTING.md",
+        "SECURITY.md",
+        "UPGRADING.md",
+        "load-tests/README.md",
+    ];
     for page in pages.chain(others.map(str::to_owned)) {
         let folder = Path::new(&page).parent().unwrap();
         for link in read(&page).split("](").skip(1).filter_map(|rest| rest.split(')').next()) {
