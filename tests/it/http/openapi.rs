@@ -50,6 +50,25 @@ fn every_status_code_is_documented() {
     }
 }
 
+/// A reader on GitHub cannot open `/openapi.json`.
+#[test]
+fn every_purchase_parameter_is_documented_with_its_default() {
+    let page = read("docs/http.md");
+    let purchase = &Contract::get().description["paths"]["/purchase"]["get"];
+    let parameters = purchase["parameters"].as_array().unwrap();
+    for parameter in parameters.iter().filter(|it| it["in"] == "query") {
+        let name = parameter["name"].as_str().unwrap();
+        let default = &parameter["schema"]["default"];
+        let row = if default.is_null() {
+            format!("| `{name}` | |")
+        } else {
+            format!("| `{name}` | `{}` |", default.to_string().trim_matches('"'))
+        };
+        let is_alias = page.contains(&format!("Its alias is `{name}`."));
+        assert!(is_alias || page.contains(&row), "docs/http.md lacks {row}");
+    }
+}
+
 /// What is accepted is what is described, in the query and in the body.
 #[tokio::test]
 async fn accepted_parameters_match_the_openapi_document() {
