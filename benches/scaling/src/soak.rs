@@ -301,10 +301,12 @@ fn format_results(about: &str, series: &BTreeMap<String, Trend>, costs: &Costs) 
          An idle instance uses {idle_memory} MB and {idle}% of a core. A scrape takes {scrape} ms \
          of CPU time.
 \
-         {count} connections add {connected} MB, and as many waiting purchases another {waiting} MB \
-         (limit: {WAITER_MEMORY_MAX_MB}).
+         {count} connections add {connected} MB, and as many waiting purchases another {waiting} MB.
 \
-         Of that, {left} MB (limit: {RETAINED_MEMORY_MAX_MB}) remain {} s after they disconnect.
+         Of that, {left} MB remain {} s after they disconnect.
+\
+         The test fails if the waiting purchases take over {WAITER_MEMORY_MAX_MB} MB, or if over \
+         {RETAINED_MEMORY_MAX_MB} MB remain.
 ",
         RECOVERY_TIME.as_secs()
     )
@@ -355,8 +357,9 @@ mod tests {
             "| memory, MB | 40 | 60 | **grew** |",
             "uses 30 MB and 0.40% of a core",
             "10,000 connections add 200 MB",
-            "another 80 MB (limit: 100)",
-            "– MB (limit: 10) remain",
+            "another 80 MB.",
+            "– MB remain",
+            "take over 100 MB, or if over 10 MB remain",
         ] {
             assert!(page.contains(row), "{page}");
         }
