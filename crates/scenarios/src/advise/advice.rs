@@ -131,7 +131,12 @@ const RERUN_AFTER_RELEASE: Risk = (
     "run-once.md#why-a-lock-is-not-enough",
 );
 const EXPIRY: Risk = (
-    "The job runs twice if it outlasts the TTL, or if Redis loses its latest writes.",
+    "The job runs twice if it outlasts the TTL, or if Redis evicts the lock or loses its latest \
+     writes.",
+    "run-once.md#why-a-lock-is-not-enough",
+);
+const PAUSE_OR_EVICTION: Risk = (
+    "The job runs twice if its process pauses until the lock expires, or if Redis evicts the lock.",
     "run-once.md#why-a-lock-is-not-enough",
 );
 const PAUSE: Risk = (
@@ -149,7 +154,8 @@ const SECOND_PROCESS: Risk = (
     "choosing.md#alternatives-to-a-lock",
 );
 const EXPIRED_PERMIT: Risk = (
-    "If a permit expires mid-call, or Redis fails over, more than N calls run at once.",
+    "If a permit expires mid-call, or Redis fails over or evicts the key, more than N calls run at \
+     once.",
     "concurrency-limits.md#failure-modes",
 );
 const PERMITS_PER_PROCESS: Risk = (
@@ -397,8 +403,8 @@ fn fencing(case: &Case) -> Advice {
     let (strategy, note) = if has_consensus {
         (consensus(case).0, None)
     } else if case.has(Backend::Redis) && !case.must_survive_failover() {
-        let note = "A Redis failover or restart can roll back the counter that issues the tokens. \
-            etcd and ZooKeeper do not have that problem.";
+        let note = "A Redis failover, restart or eviction can roll back the counter that issues the \
+            tokens. etcd and ZooKeeper do not have that problem.";
         (StrategyId::Fenced, Some(note))
     } else {
         (
@@ -430,7 +436,7 @@ fn redis_lock(case: &Case) -> Advice {
         let reason = "The lock stops an overlap, and the record of the run stops a late starter. \
             A run can outlast the TTL, so renew the lock while the job runs.";
         let code = snippets::RENEWED_REDIS_LOCK;
-        advice(headline, reason, Some(StrategyId::Watchdog), code, PAUSE, HARMLESS_JOBS)
+        advice(headline, reason, Some(StrategyId::Watchdog), code, PAUSE_OR_EVICTION, HARMLESS_JOBS)
     };
     advice.code = advice.code.replace("{ttl}", &case.ttl.as_secs_f64().ceil().to_string());
     advice.note = Some("`locklab check --example python` prints tested lock code.");
