@@ -111,11 +111,9 @@ async fn exhaustive_each_example_races_until_its_fix_is_applied() {
 #[test]
 fn the_manual_shows_the_start_of_the_expected_report() {
     let expected = repository::read("tests/check-app/expected/django.txt");
-    for page in ["README.md", "docs/check-app.md"] {
-        let text = repository::read(page);
-        let (sample, _) = text.split_once("```text\n").unwrap().1.split_once("```").unwrap();
-        assert!(sample.lines().count() > 10 && expected.starts_with(sample), "{page}: {sample}");
-    }
+    let text = repository::read("docs/check-app.md");
+    let (sample, _) = text.split_once("```text\n").unwrap().1.split_once("```").unwrap();
+    assert!(sample.lines().count() > 10 && expected.starts_with(sample), "{sample}");
 }
 
 #[tokio::test]

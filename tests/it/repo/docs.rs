@@ -263,7 +263,7 @@ async fn failover() {
     check("failover.md").await;
 }
 
-/// The picture of the README: the first page, with its example race.
+/// A picture of the README: the first page, with its example race.
 #[tokio::test]
 async fn screens() {
     if std::env::var(WRITE).is_ok() {

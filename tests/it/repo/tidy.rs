@@ -130,6 +130,16 @@ fn every_page_is_served() {
     }
 }
 
+/// The README's table is the index of `docs/` for a reader who has no server.
+#[test]
+fn the_readme_lists_every_page() {
+    let readme = read("README.md");
+    let (_, index) = readme.split_once("\n## Documentation\n").unwrap();
+    for (path, _) in files("docs", "md") {
+        assert!(index.contains(&format!("]({path})")), "the README's index lacks {path}");
+    }
+}
+
 /// Links between documents lead to a page and a heading that exist.
 #[test]
 fn links_resolve() {
