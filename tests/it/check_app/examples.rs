@@ -13,6 +13,7 @@ use nix::{
 };
 use reqwest::{Client, StatusCode, redirect::Policy};
 use thirtyfour::By;
+use tokio::io::{AsyncBufReadExt, AsyncReadExt, AsyncWriteExt, BufReader};
 use url::Url;
 
 use crate::support::{
@@ -116,20 +117,65 @@ fn the_manual_shows_the_start_of_the_expected_report() {
     assert!(sample.lines().count() > 10 && expected.starts_with(sample), "{sample}");
 }
 
+/// A shell in this folder, with the environment of the test, because pip needs its configuration.
+fn readers_shell(script: &str, folder: &Path) -> Command {
+    let mut command = shell(&format!("set -e\n{script}"));
+    let is_own = |name: &str| name == "PATH" || name.starts_with("LOCKLAB_");
+    command.envs(std::env::vars().filter(|(name, _)| !is_own(name))).current_dir(folder);
+    command
+}
+
+/// Runs a command that records, buys as the shop's form does, and presses Enter.
+async fn record_a_purchase(mut command: Command) -> (i32, String) {
+    let _cpu = reserve(Share::HalfCore).await;
+    command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+    let mut child = tokio::process::Command::from(command).kill_on_drop(true).spawn().unwrap();
+    let mut log = BufReader::new(child.stderr.take().unwrap());
+    let mut logged = String::new();
+    while !logged.contains("press Enter here") {
+        assert_ne!(log.read_line(&mut logged).await.unwrap(), 0, "nothing was recorded: {logged}");
+    }
+    let url = logged.split_whitespace().rfind(|word| word.starts_with("http://")).unwrap();
+    let client = Client::builder().no_proxy().timeout(DEADLINE).redirect(Policy::none());
+    let buy = client.build().unwrap().post(format!("{url}/buy"));
+    let form = buy.header("content-type", "application/x-www-form-urlencoded").body("buyer=1");
+    assert_eq!(form.send().await.unwrap().status(), StatusCode::SEE_OTHER);
+    child.stdin.take().unwrap().write_all(b"\n").await.unwrap();
+
+    let (output, _) = tokio::join!(child.wait_with_output(), log.read_to_string(&mut logged));
+    let output = output.unwrap();
+    (output.status.code().unwrap(), one_line(&(text(&output.stdout) + logged.as_str())))
+}
+
+fn one_line(text: &str) -> String {
+    text.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
 #[tokio::test]
 #[ignore = "slow"]
-async fn exhaustive_two_commands_lead_from_the_readme_to_a_verdict() {
-    let readme = repository::read("README.md");
-    let first = readme.lines().find(|line| line.contains("check-app --example")).unwrap();
-    let first = first.trim_start_matches("target/release/").split('#').next().unwrap();
-    // Recording waits for a person.
-    let mut command = shell(&format!("eval \"$({first} | grep '^  ' | grep -v -e --record)\""));
+async fn exhaustive_the_readme_leads_to_its_finding() {
+    let block = repository::readme_block("Your application", "sh");
+    // The binary under test is already built, and in the shell's PATH.
+    let install = "make build\nexport PATH=\"$PWD/target/release:$PATH\"\n";
+    let script = block.strip_prefix(install).unwrap();
     let folder = tempfile::tempdir().unwrap();
-    // pip needs its configuration.
-    let is_own = |name: &str| name == "PATH" || name.starts_with("LOCKLAB_");
-    command.envs(std::env::vars().filter(|(name, _)| !is_own(name))).current_dir(&folder);
-    let (code, output) = run(command).await;
-    assert!(code == 1 && output.contains("Race: both succeeded"), "{output}");
+    let (code, output) = record_a_purchase(readers_shell(script, folder.path())).await;
+    assert_eq!(code, 1, "{output}");
+    for command in script.lines().skip(1) {
+        assert!(output.contains(command), "--example does not print `{command}`: {output}");
+    }
+    let sample = repository::readme_block("Your application", "text");
+    for paragraph in sample.split("\n\n").map(one_line) {
+        assert!(output.contains(&paragraph), "the report lacks `{paragraph}`: {output}");
+    }
+
+    // The README's command with a client, and the one that `--example` prints for `locklab.toml`.
+    let readme = repository::read("README.md");
+    let client = readme.split('`').find(|it| it.starts_with("locklab check-app --record -- "));
+    for script in [client.unwrap(), "locklab check-app"] {
+        let (code, output) = run(readers_shell(script, &folder.path().join("django-shop"))).await;
+        assert!(code == 1 && output.contains("Lost update"), "{script}: {output}");
+    }
 }
 
 #[tokio::test]

@@ -1,13 +1,46 @@
-//! The commands of `docs/watching.md` give their verdicts, and `/live` shows each run.
+//! The commands of the README's lab and of `docs/watching.md` give their verdicts.
 
 use super::purchase_gate::overlapping;
 use crate::support::{
+    binary::{self, text},
     cpu_budget::{Share, reserve},
     k6::k6,
     locklab_server::{Server, until},
-    repository::read,
+    repository::{read, readme_block},
 };
 
+/// The script, the variables and the verdict of a line such as `-e LOCK=none FILE  # FAIL`.
+fn k6_command(line: &str) -> (&str, Vec<&str>, &str) {
+    let (arguments, verdict) = line.split_once("  # ").unwrap();
+    let mut variables: Vec<&str> = arguments.split_whitespace().filter(|it| *it != "-e").collect();
+    let script = variables.pop().unwrap().strip_prefix("load-tests/").unwrap();
+    (script, variables, verdict)
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_lab_of_the_readme_runs_as_written() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let block = readme_block("The lab", "sh").replace("http://127.0.0.1:8080", &server.url);
+    let (purchase, races) = block.split_once('\n').unwrap();
+    let output = binary::output(binary::command_of("sh", &["-c", purchase])).await;
+    let response = text(&output.stdout);
+    assert!(response.contains("\"outcome\":\"sold\""), "{purchase}: {response}");
+
+    assert!(races.contains("# PASS") && races.contains("# FAIL"), "{races}");
+    for line in races.lines() {
+        let (script, variables, verdict) = k6_command(line.strip_prefix("k6 run ").unwrap());
+        let run = match variables[..] {
+            // On an overloaded machine, buyers overlap only if they are held.
+            ["LOCK=none"] => overlapping(&server, 50, script, &variables).await,
+            _ => k6(&server.url, script, &variables).await,
+        };
+        run.assert_verdict(verdict);
+    }
+}
+
+/// `/live` also shows each run.
 #[tokio::test]
 #[ignore = "slow"]
 async fn demo_script_runs_as_written() {
@@ -24,9 +57,7 @@ async fn demo_script_runs_as_written() {
     ];
     assert_eq!(commands.len(), expected.len());
     for (command, texts) in commands.into_iter().zip(expected) {
-        let (arguments, verdict) = command.split_once("  # ").unwrap();
-        let mut variables: Vec<&str> = arguments.split(' ').filter(|it| *it != "-e").collect();
-        let script = variables.pop().unwrap().strip_prefix("load-tests/").unwrap();
+        let (script, variables, verdict) = k6_command(command);
         let run = match variables[..] {
             // On an overloaded machine, buyers overlap only if they are held.
             ["LOCK=none"] => overlapping(&server, 50, script, &variables).await,

@@ -32,3 +32,11 @@ pub fn files(folder: &str, extension: &str) -> Vec<(String, String)> {
     assert!(!files.is_empty(), "no {extension} files in {folder}");
     files
 }
+
+/// The first code block in this language after a heading of the README.
+pub fn readme_block(heading: &str, language: &str) -> String {
+    let readme = read("README.md");
+    let (_, section) = readme.split_once(&format!("# {heading}\n")).expect(heading);
+    let (_, block) = section.split_once(&format!("```{language}\n")).expect(language);
+    block.split_once("```").unwrap().0.to_owned()
+}
