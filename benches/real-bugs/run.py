@@ -135,7 +135,7 @@ def judge(case: Case, version: str, report: dict[str, Any]) -> tuple[str, str, b
     if others := sorted({f"`{it['id']}`" for it in failures}):
         result += f"; another finding: {', '.join(others)}"
     if left_out := sum(pair["single_pauses"]["left_out"] for pair in pairs):
-        result += f"; single pauses not run: {left_out}"
+        result += f"; schedules with one pause not run: {left_out}"
     return result, str(schedules), may_miss or not is_broken
 
 
