@@ -20,3 +20,22 @@ async fn database_bench_finds_all_sql_strategies() {
     let names: Vec<&str> = sql_strategies.map(|row| row.name).collect();
     assert_eq!(found.split_whitespace().collect::<Vec<_>>(), names);
 }
+
+/// `make bench-real-bugs` prints these cases, and fails unless it finds the race of each.
+#[test]
+fn the_known_races_are_the_cases_of_their_benchmark() {
+    let page = read("docs/check-app.md");
+    let table = read("benches/real-bugs/cases.tsv");
+    let cases: Vec<&str> = table.lines().skip(1).collect();
+    for case in &cases {
+        let cells: Vec<&str> = case.split('\t').collect();
+        let [.., package, broken, fixed, _, report, bug, "found", _] = cells[..] else {
+            panic!("the manual says that every race is found: {case}")
+        };
+        let link = format!("https://github.com/{}", report.replace('#', "/issues/"));
+        let fixed = if fixed == "-" { "none" } else { fixed };
+        let row = format!("| {package} {broken} | [{bug}]({link}) | {fixed} |");
+        assert!(page.contains(&row), "docs/check-app.md lacks {row}");
+    }
+    assert!(read("README.md").contains(&format!("[{} known races]", cases.len())));
+}
