@@ -170,3 +170,12 @@ async fn any_other_project_gets_a_template() {
     let output = assert_keys(&files, &[POSTGRES]).await;
     assert!(output.contains("is a template") && output.contains("fill in `serve`"), "{output}");
 }
+
+#[tokio::test]
+async fn a_malformed_package_file_is_named() {
+    let output = assert_keys(&[("api/package.json", "{\"scripts\": {},\n}")], &[POSTGRES]).await;
+    assert!(
+        output.contains("api/package.json, which is not valid JSON: trailing comma at line 2"),
+        "{output}"
+    );
+}

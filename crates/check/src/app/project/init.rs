@@ -60,6 +60,7 @@ fn write(args: &CheckAppArgs) -> Result<String, String> {
     } else {
         others.remove(0)
     };
+    backend.remarks.extend(folders.iter().filter_map(node::mistake).take(3));
     // A Node workspace may keep its schema in a package of its own.
     let library = others.iter().find(|other| {
         [backend.framework, other.framework] == ["Node"; 2]

@@ -50,6 +50,13 @@ fn npm((name, _): (&str, &str)) -> String {
     if name == "start" { "npm start".to_owned() } else { format!("npm run {name}") }
 }
 
+/// Why its `package.json` was skipped, if it was.
+pub(super) fn mistake(folder: &Folder) -> Option<String> {
+    folder.has("package.json").then_some(())?;
+    let error = serde_json::from_str::<Value>(&folder.read("package.json")).err()?;
+    Some(format!("Skipped {}package.json, which is not valid JSON: {error}.", folder.0))
+}
+
 /// The names of its libraries.
 pub(super) fn libraries(folder: &Folder) -> String {
     Package::of(folder)
