@@ -11,3 +11,4 @@ mod sequences;
 pub(crate) mod server;
 pub(crate) mod store;
 pub(crate) mod table;
+pub(crate) mod templates;

@@ -22,7 +22,7 @@ use crate::{
             ids::Slot,
             step::{SessionId, Step, StepIndex},
         },
-        statement::catalog::Catalog,
+        statement::{catalog::Catalog, dialect::Dialect},
         testbed::{
             app_startup,
             checkpoints::Checkpoints,
@@ -33,6 +33,7 @@ use crate::{
                 server::Server,
                 store::{SequenceTargets, Store},
                 table::Change,
+                templates::Templates,
             },
             environment::{Addresses, Environment},
             files::FileSnapshot,
@@ -79,6 +80,8 @@ pub(crate) struct Testbed<'a> {
     /// Whether two actors have inserted rows into tables that the seed lacks.
     shares_new_table: bool,
     proxies: JoinSet<()>,
+    templates: Option<Templates>,
+    may_use_templates: bool,
     server: Option<Server>,
     redis_server: Option<Embedded>,
 }
@@ -159,6 +162,8 @@ impl<'a> Testbed<'a> {
             sequence_targets: Vec::new(),
             shares_new_table: false,
             proxies: JoinSet::new(),
+            templates: None,
+            may_use_templates: true,
             server: None,
             redis_server,
         };
@@ -241,8 +246,24 @@ impl<'a> Testbed<'a> {
             return self.run_setup().await;
         };
         self.stores.clear();
+        let dialect = self.commands.project.db;
+        let had_templates = self.templates.is_some();
+        if let Some(templates) = &mut self.templates
+            && templates.restore().await.unwrap_or(false)
+        {
+            return Ok(());
+        }
+        self.templates = None;
         self.server = None;
-        self.use_server(Server::start_from(self.commands.project.db, &seed.database()).await?);
+        let server = Server::start_from(dialect, &seed.database()).await?;
+        let address = server.process.address();
+        self.use_server(server);
+        // Templates that have failed once would fail in every run.
+        self.may_use_templates &= !had_templates;
+        if self.may_use_templates && dialect == Dialect::Postgres && !self.has_undo_log {
+            self.templates =
+                Templates::create(&self.commands.environment.login, address).await.ok();
+        }
         Ok(())
     }
 
