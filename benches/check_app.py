@@ -1,18 +1,23 @@
-"""Times `locklab check-app`: its first finding, and what a schedule costs.
+"""Times `locklab check-app`, side by side with an earlier binary.
 
 Usage: python3 benches/check_app.py LOCKLAB [OLDER]. It needs PostgreSQL, psql, and a `python` with
-Django. OLDER is an earlier binary to compare with. Each binary checks its own Django example.
+Django, psycopg and PyMySQL. The recording also needs `scripts/oscar`. Each binary checks its
+own Django example.
 """
 
 import json
 import os
+import re
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
 import time
+from collections.abc import Iterator
 from pathlib import Path
 
+ROOT = Path(__file__).resolve().parents[1]
 # On Debian, the psql in PATH is a Perl script that takes longer to start than psql itself.
 PSQL = str(max(Path("/usr/lib/postgresql").glob("*/bin/psql"), default="psql"))
 SEED = """CREATE TABLE products (id int PRIMARY KEY, stock int, sold int);
@@ -32,50 +37,83 @@ STATEMENTS = (
     "SELECT max(id) FROM orders",
     "COMMIT",
 )
-OPERATION = [PSQL, "-Xq", *(f"--command={statement}" for statement in STATEMENTS)]
+MIGRATION = (*STATEMENTS[:-1], "CREATE TABLE IF NOT EXISTS notes (id int)", "COMMIT")
 DIRECT_RUNS = 20
 
 
-def first_finding(locklab: str) -> tuple[float, float]:
-    """Returns the seconds until the Django example's race is announced, and until the end."""
+def psql(statements: tuple[str, ...]) -> list[str]:
+    return [PSQL, "-Xq", *(f"--command={statement}" for statement in statements)]
+
+
+def timed_lines(command: list[str], folder: Path) -> Iterator[tuple[float, str]]:
+    """Each line of output, with the seconds since the start. An empty one marks the end."""
+    started = time.monotonic()
+    with subprocess.Popen(
+        command, cwd=folder, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+    ) as process:
+        try:
+            for line in process.stdout or ():
+                yield time.monotonic() - started, line
+        finally:
+            process.send_signal(signal.SIGINT)
+            process.communicate()
+    yield time.monotonic() - started, ""
+
+
+def django_example(locklab: str) -> dict[str, float]:
     with tempfile.TemporaryDirectory() as folder:
         write = [locklab, "check-app", "--example", "django"]
         subprocess.run(write, cwd=folder, stdout=subprocess.DEVNULL, check=True)
         project = Path(folder, "django-shop/locklab.toml")
         project.write_text(project.read_text().replace(".venv/bin/", ""))
+        lines = list(timed_lines([locklab, "check-app"], project.parent))
+    found = next(seconds for seconds, line in lines if "Found " in line)
+    return {"Django example, first finding": found, "Django example, whole report": lines[-1][0]}
+
+
+def five_operations(locklab: str) -> float:
+    """They are correct and share a row, so both binaries run the same schedules."""
+    server = ROOT / "tests/check-app/findings/server.py"
+    lines = [f"setup = 'python {server} setup'", f"serve = 'python {server} serve'"]
+    lines += [f"operations.op{it}.request = 'POST /transfer?{it}'" for it in range(5)]
+    with tempfile.TemporaryDirectory() as folder:
+        Path(folder, "locklab.toml").write_text("\n".join(lines))
         started = time.monotonic()
-        with subprocess.Popen(
-            [locklab, "check-app"],
-            cwd=project.parent,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.STDOUT,
-            text=True,
-        ) as process:
-            found = [time.monotonic() for line in process.stdout or () if "Found " in line]
-        return found[0] - started, time.monotonic() - started
+        subprocess.run([locklab, "check-app"], cwd=folder, capture_output=True, check=True)
+        return time.monotonic() - started
 
 
 def setup(rows: int) -> str:
     return f'{PSQL} -Xq -c "{SEED.format(rows=rows)}"'
 
 
-def check(locklab: str, rows: int, flags: list[str]) -> tuple[float, int]:
+def check(locklab: str, rows: int, flags: list[str], operation: list[str]) -> tuple[float, int]:
     """Returns the seconds until the verdict, and the number of schedules."""
-    command = [locklab, "check-app", "--json", *flags, "--setup", setup(rows), "--", *OPERATION]
+    command = [locklab, "check-app", "--json", *flags, "--setup", setup(rows), "--", *operation]
     started = time.monotonic()
     output = subprocess.check_output(command, stderr=subprocess.DEVNULL)
     schedules = json.loads(output)["parts"][0]["checks"][0]["seen"]
     return time.monotonic() - started, int(schedules.split()[0])
 
 
-def schedule_ms(locklab: str, rows: int, *flags: str) -> float:
-    """The time that a full search takes longer than one schedule, per further schedule."""
-    fixed, few = check(locklab, rows, ["--budget=1", *flags])
-    total, schedules = check(locklab, rows, ["--budget=150", *flags])
-    return (total - fixed) / (schedules - few) * 1000
+def schedule(locklab: str, rows: int, statements: tuple[str, ...], *flags: str) -> float:
+    """The time that a longer search takes beyond one schedule, per further schedule."""
+    fixed, few = check(locklab, rows, ["--budget=1", *flags], psql(statements))
+    total, schedules = check(locklab, rows, ["--budget=40", *flags], psql(statements))
+    return (total - fixed) / (schedules - few)
 
 
-def direct_ms(locklab: str) -> float:
+def measure(locklab: str) -> dict[str, float]:
+    return {
+        **django_example(locklab),
+        "Five served operations": five_operations(locklab),
+        "A schedule, 10 rows": schedule(locklab, 10, STATEMENTS),
+        "A schedule, 100,000 rows": schedule(locklab, 100_000, STATEMENTS),
+        "A schedule that changes the schema": schedule(locklab, 10, MIGRATION),
+    }
+
+
+def direct(locklab: str) -> float:
     """Two operations in a row. They run as a setup, whose statements Locklab only relays."""
     with tempfile.NamedTemporaryFile("r") as result:
         loop = f"{sys.executable} {Path(__file__).resolve()} --direct >{result.name}"
@@ -87,8 +125,31 @@ def direct_ms(locklab: str) -> float:
 def time_operations() -> None:
     started = time.monotonic()
     for _ in range(2 * DIRECT_RUNS):
-        subprocess.run(OPERATION, stdout=subprocess.DEVNULL, check=True)
-    print((time.monotonic() - started) / DIRECT_RUNS * 1000)
+        subprocess.run(psql(STATEMENTS), stdout=subprocess.DEVNULL, check=True)
+    print((time.monotonic() - started) / DIRECT_RUNS)
+
+
+def recording(locklab: str) -> None:
+    """Records a checkout in django-oscar. Progress lines come every 2 s, which is the precision."""
+    python = ROOT / ".venv/oscar/bin/python"
+    command = [locklab, "check-app", "--record", "--setup", f"{python} oscar/shop.py setup 1"]
+    command += ["--serve", f"{python} oscar/shop.py serve", "--", str(python), "oscar/buy.py"]
+    marks = {
+        "start": "Recording the requests",
+        "end": "Checking ",
+        "first finding": "Found ",
+        "two schedules for every request": r"Searching .*: [2-9] of|^Recorded: ",
+    }
+    times: dict[str, float] = {}
+    for seconds, line in timed_lines(command, ROOT / "tests/check-app"):
+        times = {name: seconds for name, mark in marks.items() if re.search(mark, line)} | times
+        if len(times) == len(marks):
+            break
+    journey = times["end"] - times["start"]
+    print(f"Oscar's recorded journey: {journey:.1f} s")
+    for name in list(marks)[2:]:
+        after = times[name] - times["end"]
+        print(f"  {name}: {after:.1f} s after its end, or {after / journey:.1f} journeys")
 
 
 def main() -> None:
@@ -96,13 +157,14 @@ def main() -> None:
         return time_operations()
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
-    for locklab in sys.argv[1:]:
-        found, ended = first_finding(os.path.abspath(shutil.which(locklab) or locklab))
-        print(f"{locklab}\n  Django example: found after {found:.1f} s, ended after {ended:.1f} s")
-        for rows in (10, 100_000):
-            print(f"  {rows} rows: {schedule_ms(locklab, rows):.0f} ms per schedule")
-    print(f"With --jobs 2: {schedule_ms(sys.argv[1], 10, '--jobs=2'):.0f} ms per schedule")
-    print(f"Two operations without a schedule: {direct_ms(sys.argv[1]):.0f} ms")
+    binaries = [os.path.abspath(shutil.which(name) or name) for name in sys.argv[1:]]
+    own, *older = [measure(binary) for binary in binaries]
+    for name, seconds in own.items():
+        ratios = [f", {seconds / it[name]:.2f} of the older {it[name]:.3f} s" for it in older]
+        print(f"{name}: {seconds:.3f} s{''.join(ratios)}")
+    print(f"A schedule with --jobs 2: {schedule(binaries[0], 10, STATEMENTS, '--jobs=2'):.3f} s")
+    print(f"Two operations without a schedule: {direct(binaries[0]):.3f} s")
+    recording(binaries[0])
 
 
 main()
