@@ -31,6 +31,7 @@ use crate::{
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::Display)]
 #[serde(rename_all = "kebab-case")]
+#[cfg_attr(test, derive(strum::VariantArray))]
 pub(crate) enum Excuse {
     #[strum(to_string = "an operation failed and changed nothing, as it may in a conflict")]
     Abort,

@@ -32,7 +32,7 @@ pub(super) const NAME: &str = "locklab.toml";
 
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
-pub(super) struct ProjectFile {
+pub(crate) struct ProjectFile {
     pub db: Option<Dialect>,
     pub setup: Option<String>,
     pub setup_inputs: Vec<Parsed<glob::Pattern>>,
@@ -67,7 +67,7 @@ struct OperationTable {
 }
 
 /// A value that is written as a string.
-pub(super) struct Parsed<T>(pub T);
+pub(crate) struct Parsed<T>(pub T);
 
 impl<'de, T: FromStr<Err: Display>> Deserialize<'de> for Parsed<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {

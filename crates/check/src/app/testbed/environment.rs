@@ -101,7 +101,10 @@ impl Environment {
         Self::with_variables(dialect, user_variables().map(|(_, name, value)| (name, value)))
     }
 
-    fn with_variables(dialect: Dialect, variables: impl Iterator<Item = (String, String)>) -> Self {
+    pub(crate) fn with_variables(
+        dialect: Dialect,
+        variables: impl Iterator<Item = (String, String)>,
+    ) -> Self {
         let urls = variables.filter_map(|(name, value)| Some((name, UserUrl::parse(&value)?)));
         let urls = urls.collect();
         Self {

@@ -1,0 +1,358 @@
+//! Generates `docs/check-app-reference.md`, and fails if that page is out of date. A new flag, key,
+//! variable, verdict, anomaly, gap or excuse cannot be left out of it.
+
+use std::iter;
+use std::{collections::BTreeMap, env, fs, net::SocketAddr};
+
+use clap::{Args, Command, ValueEnum};
+use serde::Serialize;
+use strum::VariantArray;
+
+use crate::app::{
+    diagnosis::explanation::Anomaly,
+    judge::{excuse::Excuse, gap::Gap, verdict::Verdict},
+    project::{cli_flags::CheckAppArgs, toml_file::ProjectFile},
+    statement::dialect::Dialect,
+    testbed::{
+        database::login::Login,
+        environment::{Addresses, Environment},
+    },
+};
+
+const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/check-app-reference.md");
+const TEMPLATE: &str = include_str!("reference.txt");
+/// If this is set, the page is written instead of compared.
+const WRITE: &str = "LOCKLAB_DOCS";
+
+fn table(headings: &[&str], rows: impl Iterator<Item = Vec<String>>) -> String {
+    let line = |cells: Vec<String>| {
+        format!(
+            "| {} |",
+            cells.iter().map(|cell| cell.replace('|', "\\|")).collect::<Vec<_>>().join(" | ")
+        )
+    };
+    let head = [
+        line(headings.iter().map(|heading| (*heading).to_owned()).collect()),
+        format!("|{}", "---|".repeat(headings.len())),
+    ];
+    head.into_iter().chain(rows.map(line)).collect::<Vec<_>>().join("\n")
+}
+
+/// Its name in the JSON.
+fn id(value: impl Serialize) -> String {
+    format!("`{}`", serde_json::to_value(value).unwrap().as_str().unwrap())
+}
+
+fn flags() -> String {
+    let command = CheckAppArgs::augment_args(Command::new("check-app"));
+    let row = |flag: &clap::Arg| {
+        let value = flag
+            .get_value_names()
+            .filter(|_| flag.get_action().takes_values())
+            .map(|names| format!(" {}", names[0]));
+        let default = flag
+            .get_default_values()
+            .first()
+            .map(|value| format!(" The default is `{}`.", value.display()));
+        let help = flag
+            .get_long_help()
+            .or(flag.get_help())?
+            .to_string()
+            .replace('*', "\\*")
+            .replace('$', "\\$");
+        Some(vec![
+            format!("`--{}{}`", flag.get_long()?, value.unwrap_or_default()),
+            format!("{help}.{}", default.unwrap_or_default()),
+        ])
+    };
+    table(
+        &["flag", "meaning"],
+        command.get_arguments().filter(|flag| !flag.is_hide_set()).filter_map(row),
+    )
+}
+
+/// The keys that the error for an unknown one lists.
+fn keys(prefix: &str, describe: fn(&str) -> &'static str) -> String {
+    let error = toml::from_str::<ProjectFile>(&format!("{prefix}unknown = 1")).err().unwrap();
+    let names = error.message().split('`').skip(3).step_by(2);
+    table(
+        &["key", "meaning"],
+        names.map(|name| vec![format!("`{name}`"), describe(name).to_owned()]),
+    )
+}
+
+fn project_key(name: &str) -> &'static str {
+    match name {
+        "db" => "`\"postgres\"` or `\"mysql\"`, as `--db`.",
+        "setup" => {
+            "The command that creates the tables and the seed, as `--setup`. It is required."
+        }
+        "setup-inputs" => {
+            "A list of glob patterns. Locklab reuses the seed until one of these files changes. It does not with `files` or `--db-server`, or for a recording without `--record-port`."
+        }
+        "serve" => "The command that runs your application, as `--serve`.",
+        "worker" => "The command that runs your queue's worker, as `--worker`.",
+        "record" => {
+            "The command of the client for `--record`. If the file has no operation, Locklab records without that flag."
+        }
+        "files" => "A list of the folders that your application writes, as `--files`.",
+        "ignore" => {
+            "A list of the tables, columns and outside calls that are not compared, as `--ignore`."
+        }
+        "invariants" => "A list of queries that must return no row, as `--invariant`.",
+        "stub-replies" => "A list of the stub's answers, as `--stub-reply`.",
+        "allow" => "A list of the verdicts that are only warnings, as `--allow`.",
+        "strict" => "`true` has the effect of `--strict`. No flag turns it off.",
+        "jobs" => "How many schedules run at once, as `--jobs`.",
+        "isolate" => {
+            "`true` requires isolation, and `false` turns it off. Without this key, Locklab isolates where the system allows it. Elsewhere it asks at a terminal, and only warns in CI."
+        }
+        "allow-ports" => {
+            "A list of the local ports that isolated commands may reach, as `--allow-port`."
+        }
+        "operations" => "One table for each operation, such as `[operations.pay]`.",
+        _ => panic!("describe the key `{name}`"),
+    }
+}
+
+fn operation_key(name: &str) -> &'static str {
+    match name {
+        "run" => {
+            "A shell command that performs the operation, and exits with 0 only if it succeeded."
+        }
+        "request" => {
+            "A method and a path, such as `\"POST /orders\"`, in place of `run`. Its path, headers and body may contain `$BUYER` and `$TOKEN`."
+        }
+        "headers" => "A table of the request's headers.",
+        "json" => {
+            "The request's body, as a table or as a string of JSON. It also sends `Accept: application/json`."
+        }
+        "form" => "The request's body, as a table of form fields.",
+        "prepare" => {
+            "A shell command that runs first and is never paused, such as a login. The operation gets its cookies, and its last line as `$TOKEN`."
+        }
+        "idempotent" => {
+            "`true` also checks that running it twice equals running it once, as `--idempotent`."
+        }
+        "success" => {
+            "What the response of a success has: `{ status = 302, location = \"/orders/*\", body = \"Thank you\" }`. Each key is optional. `*` stands for one segment, and `body` is a text that the response contains."
+        }
+        _ => panic!("describe the key `{name}`"),
+    }
+}
+
+/// Variables with the same value share a row.
+fn variables() -> String {
+    let at = |port| SocketAddr::from(([127, 0, 0, 1], port));
+    let addresses = Addresses {
+        database: at(5432),
+        redis: at(6379),
+        app: at(8000),
+        stub: at(8001),
+        smtp: at(2525),
+    };
+    let mut environment = Environment::with_variables(Dialect::Postgres, iter::empty());
+    environment.login = Login {
+        user: "user".to_owned(),
+        database: "database".to_owned(),
+        ..Login::embedded("password")
+    };
+    "redis-password".clone_into(&mut environment.redis_password);
+    let mut names: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    for (name, value) in environment.variables(addresses, 1) {
+        names.entry(value).or_default().push(format!("`{name}`"));
+    }
+    let mut rows: Vec<_> = names
+        .into_iter()
+        .map(|(value, names)| {
+            vec![
+                names.join(", "),
+                if value.is_empty() { "empty".to_owned() } else { format!("`{value}`") },
+            ]
+        })
+        .collect();
+    rows.sort();
+    table(&["variables", "example"], rows.into_iter())
+}
+
+fn verdict(verdict: Verdict) -> Vec<String> {
+    let meaning = match verdict {
+        Verdict::Race => "Both operations succeeded, and no serial run ends like this.",
+        Verdict::Invariant => "A query of `--invariant` returned a row.",
+        Verdict::LeaseExpired => "The data matches no serial run, after a Redis lock expired.",
+        Verdict::Leftover => "An operation failed, and the data matches no serial run.",
+        Verdict::Deadlock => "A deadlock failed an operation, which did not retry.",
+        Verdict::Retry => "Running an idempotent operation again changed the outcome.",
+        Verdict::LostEvent => {
+            "An idempotent operation reported success after a database error, and did none of its work."
+        }
+        Verdict::Error => {
+            "An operation ended with a 500, a stack trace or a crash that no serial run has."
+        }
+        Verdict::Procedure => "A stored procedure commits on its own, so it cannot be paused.",
+        Verdict::Reply => "The data is right, but a response matches no serial run.",
+        Verdict::Cache => {
+            "A Redis value matches no serial run. That includes a lost update in Redis."
+        }
+        Verdict::Repeat => "A retry repeats an email, or a call without an idempotency key.",
+        Verdict::PartialLoss => {
+            "An idempotent operation reported success after a database error, and did only part of its work."
+        }
+        Verdict::Order => {
+            "The two serial orders leave different values. The text shows it only if a status goes backwards, or with `--details`."
+        }
+    };
+    let severity = if verdict == Verdict::Procedure {
+        "inconclusive".to_owned()
+    } else {
+        verdict.severity(false, &[]).to_string()
+    };
+    vec![id(verdict), severity, meaning.to_owned()]
+}
+
+fn anomaly(anomaly: Anomaly) -> Vec<String> {
+    let meaning = match anomaly {
+        Anomaly::LostUpdate => {
+            "An operation read a value, and later overwrote the other one's change to it."
+        }
+        Anomaly::CheckThenAct => {
+            "An operation acted on a value that the other one changed in the meantime."
+        }
+        Anomaly::WriteSkew => {
+            "Each operation's check missed the other one's write, and they wrote different rows."
+        }
+        Anomaly::MissingRow => {
+            "An operation acted on the absence of a row that the other one inserted."
+        }
+        Anomaly::ReadBeforeLock => "An operation took the lock, but used a value from before it.",
+        Anomaly::EarlyRelease => "The lock ended before the write was committed.",
+        Anomaly::ExpiredLock => "A Redis lock expired while its holder was paused.",
+        Anomaly::UncheckedResult => {
+            "A guarded write or a try-lock was turned down, and the code went on."
+        }
+        Anomaly::ReadBack => {
+            "An operation read its own write back with a second statement, and got the other one's."
+        }
+        Anomaly::JobBeforeCommit => "A job ran before the write that it needs was committed.",
+        Anomaly::StaleCache => "An older value was cached after a newer one.",
+        Anomaly::LockOrder => "A deadlock: the two take the same locks in opposite orders.",
+        Anomaly::GapLock => {
+            "A deadlock in MySQL: both lock a row that does not exist, and then insert it."
+        }
+        Anomaly::LockUpgrade => {
+            "A deadlock: both hold a shared lock on a row, and then want to write it."
+        }
+        Anomaly::MissingRetry => {
+            "The database aborted a transaction to prevent a race, and the code did not retry it."
+        }
+        Anomaly::PartialCommit => "An operation failed after some of its writes were committed.",
+        Anomaly::UnrecognizedRepeat => "A retry did the work again.",
+        Anomaly::SwallowedError => "A write failed, and the operation reported success.",
+        Anomaly::OldSnapshot => {
+            "A read came after the other one's commit, but saw its transaction's earlier snapshot."
+        }
+        Anomaly::ReadSkew => "An operation saw one of the other one's writes, and missed another.",
+        Anomaly::InterleavedWrites => "Each operation came first at one of two writes.",
+        Anomaly::HandledConflict => {
+            "The code noticed the conflict, and left a trace of it, such as a log row."
+        }
+    };
+    vec![id(anomaly), anomaly.to_string(), meaning.to_owned()]
+}
+
+fn gap(gap: Gap) -> Vec<String> {
+    let meaning = match gap {
+        Gap::PauseLeftOut => {
+            "`--budget`, `--time` or an interruption ended the search before a schedule with one pause."
+        }
+        Gap::PauseMissed => {
+            "The operation did not send the statement before which it was to pause."
+        }
+        Gap::FaultLeftOut => "The search ended before a fault of an idempotent operation.",
+        Gap::FaultMissed => {
+            "A fault could not be injected, or the operation never responded after it."
+        }
+        Gap::Procedure => {
+            "A stored routine or a long batch has several statements, and no pause is possible between them."
+        }
+        Gap::OverlappingJobs => {
+            "One worker ran two jobs at once. Without a finding, the check is inconclusive. Set its concurrency to 1."
+        }
+        Gap::DelayedJob => {
+            "A job was still waiting for its time when the run ended. Shorten its delay for the check."
+        }
+        Gap::BackgroundStatement => {
+            "The idle application repeats a statement on a table that operations write, so it is never paused."
+        }
+        Gap::UncomparedValue => {
+            "A value differs in every run, so a wrong one would pass. Test it with `--invariant`."
+        }
+        Gap::StaleWrite => {
+            "Such a value was written after a read that the other operation had made stale."
+        }
+        Gap::UncomparedEffect => {
+            "A schedule sent other notifications, Redis messages, increments or GETs to the stub than any serial run."
+        }
+        Gap::LoggedError => "A schedule printed a stack trace that no serial run has.",
+        Gap::WriteAfterResponse => {
+            "An idempotent operation responds before its first write, so nothing retries that write."
+        }
+        Gap::AmbiguousRows => "Too many new rows look alike to match their ids.",
+        Gap::LongReply => "A response is longer than 512 KiB.",
+        Gap::UnseenResponses => "No request went to `$APP_URL`, so a 500 counts as a refusal.",
+        Gap::UnclearSuccess => {
+            "A redirect may be a success or a refusal. Set the operation's key `success`."
+        }
+        Gap::IdleBuyer => "The operation did its work for only one value of `BUYER`.",
+        Gap::KeyInUse => {
+            "Both operations sent one idempotency key. Stripe answers that with a 409 while the first call runs, but the stub never does."
+        }
+        Gap::UnrepeatedWarning => "A warning did not show again in a replay.",
+        Gap::RequestLeftOut => {
+            "A recorded request changed something, but could not be checked. The report says why."
+        }
+        Gap::PairLeftOut => {
+            "The time was up before a pair of different recorded requests. Raise `--time`."
+        }
+        Gap::BackgroundWork => {
+            "In a recording, work in the background writes a table at no fixed time, so that table is not compared."
+        }
+    };
+    vec![id(gap), meaning.to_owned()]
+}
+
+#[test]
+fn the_reference_is_up_to_date() {
+    let excuse = |excuse: &Excuse| vec![id(excuse), format!("In a schedule, {excuse}.")];
+    let sections = [
+        ("{flags}", flags()),
+        ("{keys}", keys("", project_key)),
+        ("{operation-keys}", keys("[operations.a]\n", operation_key)),
+        ("{variables}", variables()),
+        (
+            "{verdicts}",
+            table(
+                &["verdict", "severity", "meaning"],
+                Verdict::value_variants().iter().copied().map(verdict),
+            ),
+        ),
+        (
+            "{anomalies}",
+            table(
+                &["anomaly", "name in the text", "meaning"],
+                Anomaly::VARIANTS.iter().copied().map(anomaly),
+            ),
+        ),
+        ("{gaps}", table(&["gap", "meaning"], Gap::VARIANTS.iter().copied().map(gap))),
+        ("{excuses}", table(&["excuse", "meaning"], Excuse::VARIANTS.iter().map(excuse))),
+    ];
+    let page =
+        sections.iter().fold(TEMPLATE.to_owned(), |page, (name, text)| page.replace(name, text));
+    if env::var_os(WRITE).is_some() {
+        fs::write(PAGE, &page).unwrap();
+    }
+    assert!(
+        fs::read_to_string(PAGE).unwrap() == page,
+        "docs/check-app-reference.md is out of date. To rewrite it, set {WRITE}"
+    );
+}
