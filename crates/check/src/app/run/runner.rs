@@ -30,7 +30,7 @@ use crate::{
     },
     engine::{
         flags::seconds,
-        inconclusive::{Inconclusive, Measured},
+        inconclusive::{Inconclusive, Measured, inconclusive},
         process_group::Process,
         scheduler::{self, Change, Deviation, Trace},
         text::shorten,
@@ -51,6 +51,8 @@ pub(crate) struct Runner<'a> {
     /// How many runs it has made, and how long they took without their watches.
     pub runs: u32,
     pub busy: Duration,
+    /// No run starts after this. It is cleared when that has stopped one.
+    pub cutoff: Option<Instant>,
     /// Whether the applications may hold values from a run, which a restore does not remove.
     has_cached_state: bool,
 }
@@ -64,6 +66,7 @@ impl<'a> Runner<'a> {
             calibration: Calibration::default(),
             runs: 0,
             busy: Duration::ZERO,
+            cutoff: None,
             has_cached_state: false,
         }
     }
@@ -118,6 +121,9 @@ impl<'a> Runner<'a> {
         conditions: &Conditions,
     ) -> Measured<Run> {
         let started = Instant::now();
+        if self.cutoff.take_if(|cutoff| *cutoff < started).is_some() {
+            return inconclusive("the turn of this pair is over");
+        }
         self.reset(cast).await?;
         let start = clock::unix_now();
         let identities = self.prepare(cast).await?;

@@ -195,7 +195,7 @@ async fn repeat_serial_runs(
     let is_retry = baseline.cast.is_retry && run.plan.pauses.is_empty();
     if is_retry {
         repeats.push((nearest.clone(), Pace::Usual));
-    } else if baseline.varied.insert(own.clone()) {
+    } else if !baseline.varied.contains(&own) {
         let paces = [Pace::BackToBack, Pace::Spaced, Pace::BackToBack];
         repeats.extend(paces.map(|pace| (own.clone(), pace)));
         repeats.push((mirrored.clone(), Pace::BackToBack));
@@ -205,6 +205,7 @@ async fn repeat_serial_runs(
             sample(runner, baseline, &plan, pace).await?;
         }
     }
+    baseline.varied.extend((!is_retry).then(|| own.clone()));
     let plans = if is_retry { vec![nearest] } else { vec![nearest, &own, &mirrored] };
     let samples = if baseline.cast.project.recording.is_some() {
         RECORDED_CHANCE_SAMPLES

@@ -293,6 +293,8 @@ pub(crate) struct Progress {
 pub(crate) struct PairResult<'a> {
     pub baseline: Baseline<'a>,
     pub calibration: Calibration,
+    /// The schedule whose confirmation goes on in the next turn.
+    pub suspect: Option<Run>,
     /// In the order in which they were found.
     pub findings: Vec<Finding>,
     pub progress: Progress,
@@ -329,6 +331,7 @@ impl<'a> PairResult<'a> {
             excuses: BTreeMap::new(),
             baseline,
             calibration: Calibration::default(),
+            suspect: None,
             findings: Vec::new(),
             progress: Progress::default(),
             stalled: 0,

@@ -7,7 +7,7 @@ use std::{
 };
 
 use futures_util::future::try_join_all;
-use tokio::time::Instant;
+use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
@@ -34,6 +34,7 @@ use crate::{
             serial_runs::{self, sample},
         },
         statement::{parsed::Label, sql_facts::Kind},
+        waits,
     },
     engine::inconclusive::Measured,
 };
@@ -76,7 +77,15 @@ impl Search<'_, '_> {
     /// become invalid, so that the pair must start over.
     pub(super) async fn turn(&mut self, schedules: usize) -> Measured<bool> {
         let limit = self.result.schedules() + schedules;
-        loop {
+        if let Some(suspect) = self.result.suspect.take() {
+            self.examine_within(
+                suspect,
+                &Conditions::default(),
+                waits::CONFIRMATION * schedules as u32,
+            )
+            .await?;
+        }
+        while self.result.suspect.is_none() {
             let may_go_on =
                 self.result.schedules() < limit && self.end.is_none_or(|end| Instant::now() < end);
             let is_exhausted = self.remaining() == 0;
@@ -85,9 +94,10 @@ impl Search<'_, '_> {
                 Phase::Faults(_) if may_go_on => self.inject_fault().await?,
                 Phase::Pauses(_) if may_go_on || is_exhausted => self.explore().await?,
                 Phase::End => return self.finish().await,
-                _ => return Ok(true),
+                _ => break,
             }
         }
+        Ok(true)
     }
 
     async fn start(&mut self) -> Measured<Phase> {
@@ -306,7 +316,7 @@ impl Search<'_, '_> {
             1
         };
         for _ in 1..rounds {
-            if self.result.failures().next().is_none() {
+            if self.result.failures().next().is_none() && self.result.suspect.is_none() {
                 let run = self.runners[0].run(&self.result.baseline.cast, plan).await?;
                 self.examine(run, &Conditions::default()).await?;
             }
@@ -326,17 +336,31 @@ impl Search<'_, '_> {
 
     /// Judges a run, and records what is new and can be confirmed.
     async fn examine(&mut self, run: Run, conditions: &Conditions) -> Measured<()> {
+        self.examine_within(run, conditions, waits::CONFIRMATION).await
+    }
+
+    /// In a recording, one slow confirmation must not use up the time of all other pairs.
+    async fn examine_within(
+        &mut self,
+        run: Run,
+        conditions: &Conditions,
+        limit: Duration,
+    ) -> Measured<()> {
+        let is_limited =
+            self.runners[0].project().recording.is_some() && !run.plan.pauses.is_empty();
         let mut examination = Examination::new(run, self.result.schedules());
         let PairResult { baseline, findings, progress, .. } = &mut *self.result;
         progress.has_suspect = true;
-        confirmation::investigate(
-            &mut self.runners[0],
-            baseline,
-            &mut examination,
-            conditions,
-            findings,
-        )
-        .await?;
+        let runner = &mut self.runners[0];
+        runner.cutoff = is_limited.then(|| Instant::now() + limit);
+        let investigated =
+            confirmation::investigate(runner, baseline, &mut examination, conditions, findings)
+                .await;
+        if runner.cutoff.take().is_none() && is_limited {
+            self.result.suspect = Some(examination.run);
+            return Ok(());
+        }
+        investigated?;
         progress.has_suspect = false;
         let known = self.result.findings.len();
         self.result.add_schedule(&examination);
