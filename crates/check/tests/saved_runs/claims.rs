@@ -222,6 +222,7 @@ impl Schedule {
                 names(from)
                     && is_stale
                     && from.ended < self.committed_at(missed)
+                    && from.ended < read.began
                     && read.actor.starts_with("worker")
             }
             () if says("wrote the key after") => {

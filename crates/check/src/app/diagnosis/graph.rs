@@ -363,7 +363,9 @@ impl<'a> Graph<'a> {
             {
                 Some(if is_one_write { 7 } else { 5 })
             }
-            (DependencyKind::ReadWrite, DependencyKind::WriteRead) if is_job => Some(5),
+            (DependencyKind::ReadWrite, DependencyKind::WriteRead) if is_job => {
+                (!is_in_order).then_some(5)
+            }
             (DependencyKind::ReadWrite, DependencyKind::ReadWrite) => Some(4),
             (DependencyKind::ReadWrite, _) => Some(2),
             (_, DependencyKind::ReadWrite) => None,
