@@ -38,7 +38,7 @@ async fn a_race_is_reported_with_its_evidence_and_replays() {
     let (code, output) = run(check_app(&format!("--details {NODE} plain"))).await;
     assert_eq!(code, 1, "{output}");
     for part in [
-        "Race: both succeeded, but one after the other, B is refused. orders has 2 new rows",
+        "Race: both succeeded. Run one at a time, the second is refused. orders has 2 new rows",
         "GET /plain?buyer=1",
         "-- paused",
         "Lost update:",

@@ -126,6 +126,18 @@ def two_reads(db):
     db.execute("UPDATE settings SET value = %s WHERE name = 'invoice'", [number])
 
 
+def two_pauses(db):
+    """The flag stops every schedule with one pause. No lock on the second read helps."""
+    if one(db, "SELECT version FROM posts WHERE id = 1") != 1:
+        return 409
+    db.execute("UPDATE posts SET version = 2 WHERE id = 1")
+    number = one(db, "SELECT value + 1 FROM settings WHERE name = 'invoice'")
+    with transaction(db):
+        one(db, "SELECT value FROM settings WHERE name = 'invoice'")
+        db.execute("UPDATE settings SET value = %s WHERE name = 'invoice'", [number])
+    db.execute("UPDATE posts SET version = 1 WHERE id = 1")
+
+
 def waited_read(db):
     with transaction(db):
         last = one(db, "SELECT number FROM invoices ORDER BY number DESC LIMIT 1 FOR UPDATE")

@@ -21,9 +21,9 @@ fn single_pauses(report: &Value) -> u64 {
 #[ignore = "slow"]
 async fn exhaustive_distinct_findings_are_reported_together() {
     let (_, report) = check("", "two_races").await;
-    let ignored: Vec<&Value> = list(&report, "findings").iter().map(|it| &it["ignore"]).collect();
+    let titles: Vec<&Value> = list(&report, "findings").iter().map(|it| &it["title"]).collect();
     for subject in ["plans.data", "meta.value"] {
-        assert!(ignored.iter().any(|it| it.as_str().unwrap().contains(subject)), "{report:#}");
+        assert!(titles.iter().any(|it| it.as_str().unwrap().contains(subject)), "{report:#}");
     }
 }
 

@@ -24,7 +24,7 @@ use crate::{
 #[strum(serialize_all = "kebab-case")]
 #[cfg_attr(test, derive(strum::VariantArray))]
 pub(crate) enum Gap {
-    /// The search ended before a single pause had run.
+    /// The search ended before a schedule with one pause had run.
     PauseLeftOut,
     /// The operation never sent the statement before which it was to pause.
     PauseMissed,

@@ -6,6 +6,7 @@ use crate::app::{
     diagnosis::{
         explanation::{Anomaly, Candidate, Explanation, FixResult, Trial},
         graph::Dependency,
+        source_files::SourceLine,
     },
     judge::{
         comparison::{
@@ -120,8 +121,16 @@ fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
                 .culprits
                 .iter()
                 .filter(|step| finding.run.steps[**step].statement.label() == *label);
+            // After a helper of the project comes the line that has the statement.
+            let own = |lines: Vec<SourceLine>| {
+                if lines.first()?.is_package {
+                    lines.first().cloned()
+                } else {
+                    lines.last().cloned()
+                }
+            };
             let line =
-                steps.flat_map(|step| finding.follow_up.sources.of(&finding.run, *step)).next();
+                steps.map(|step| finding.follow_up.sources.of(&finding.run, *step)).find_map(own);
             let read = finding.run.steps.iter().find(|it| it.statement.label() == *label);
             let table = read
                 .and_then(|it| it.statement.tables.first())

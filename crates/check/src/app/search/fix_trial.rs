@@ -182,7 +182,9 @@ impl FixTrial<'_, '_> {
         if let Some(trial) = self.judge(own_run.clone(), &mut errors).await? {
             return Ok(trial);
         }
-        while let Some(plan) = explorer.next(Depth::SinglePauses) {
+        // A finding that needs two pauses has passed every schedule with one, even without the fix.
+        let depth = if own_plan.pauses.len() > 1 { Depth::All } else { Depth::SinglePauses };
+        while let Some(plan) = explorer.next(depth) {
             let run = if plan == own_plan {
                 own_run.clone()
             } else {
