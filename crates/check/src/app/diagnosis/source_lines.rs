@@ -99,8 +99,12 @@ impl SourceLines {
     /// The line of a step. If that is in a package or a generic helper, the user's line that leads
     /// there follows.
     pub(crate) fn of(&self, run: &Run, step: StepIndex) -> Vec<SourceLine> {
-        let id = run.trace.iter().find(|(_, index)| *index == step).map(|(traced, _)| traced.id);
-        let Some((id, trace)) = self.traces.iter().find(|(own, _)| Some(*own) == id) else {
+        let traced = run.trace.iter().find(|(_, index)| *index == step);
+        traced.map(|(traced, _)| self.of_id(traced.id)).unwrap_or_default()
+    }
+
+    fn of_id(&self, id: Pause) -> Vec<SourceLine> {
+        let Some((_, trace)) = self.traces.iter().find(|(own, _)| *own == id) else {
             return Vec::new();
         };
         // A helper that sends every statement says nothing about this one.
@@ -151,53 +155,41 @@ fn appended(path: &Path, offset: u64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::app::run::ids::Role;
 
-    fn lines(frames: &[(&str, u32)]) -> Vec<SourceLine> {
-        let frame = |(file, line): &(&str, u32)| Frame {
+    fn id(actor: Role, label: u32) -> Pause {
+        Pause { actor, label: Label(label), occurrence: 0 }
+    }
+
+    fn sources(traces: &[(Pause, &[(&str, u32)])]) -> SourceLines {
+        let line = |(file, line): &(&str, u32)| SourceLine {
             file: (*file).to_owned(),
             line: *line,
             function: None,
+            is_package: file.contains('/'),
         };
-        frames.iter().map(frame).filter_map(|it| source_line(&it)).collect()
+        let traces =
+            traces.iter().map(|(id, lines)| (*id, lines.iter().map(line).collect())).collect();
+        SourceLines { was_tried: true, traces, naming_table: Vec::new() }
     }
 
-    fn shown(sources: &SourceLines, label: u32) -> Vec<String> {
-        sources.of(Label(label)).into_iter().map(|it| format!("{}:{}", it.file, it.line)).collect()
+    fn shown(sources: &SourceLines, id: Pause) -> Vec<String> {
+        sources.of_id(id).into_iter().map(|line| format!("{}:{}", line.file, line.line)).collect()
     }
 
     #[test]
-    fn drivers_and_shared_helpers_are_skipped() {
-        let trace = |line| {
-            lines(&[
-                ("/v/site-packages/psycopg/cursor.py", 1),
-                ("/usr/lib/python3.11/x.py", 2),
-                ("db.py", 3),
-                ("shop.py", line),
-            ])
-        };
-        let sources = SourceLines {
-            was_tried: true,
-            traces: [(Label(1), trace(10)), (Label(2), trace(12))].into(),
-            naming_table: Vec::new(),
-        };
-        assert_eq!(
-            [shown(&sources, 1), shown(&sources, 2), shown(&sources, 3)],
-            [&["shop.py:10"][..], &["shop.py:12"], &[]]
-        );
+    fn a_shared_helper_is_skipped_and_the_other_actor_gets_no_line() {
+        let sources = sources(&[
+            (id(Role::A, 1), &[("db.py", 3), ("shop.py", 10)]),
+            (id(Role::A, 2), &[("db.py", 3), ("shop.py", 12)]),
+        ]);
+        let shown = [id(Role::A, 1), id(Role::A, 2), id(Role::B, 1)].map(|id| shown(&sources, id));
+        assert_eq!(shown, [&["shop.py:10"][..], &["shop.py:12"], &[]]);
     }
 
     #[test]
     fn a_line_in_a_package_comes_with_the_users_call() {
-        let trace = lines(&[
-            ("/v/site-packages/django/db/query.py", 1),
-            ("/v/site-packages/oscar/stock.py", 2),
-            ("urls.py", 3),
-        ]);
-        let sources = SourceLines {
-            was_tried: true,
-            traces: [(Label(1), trace)].into(),
-            naming_table: Vec::new(),
-        };
-        assert_eq!(shown(&sources, 1), ["oscar/stock.py:2", "urls.py:3"]);
+        let sources = sources(&[(id(Role::A, 1), &[("oscar/stock.py", 2), ("urls.py", 3)])]);
+        assert_eq!(shown(&sources, id(Role::A, 1)), ["oscar/stock.py:2", "urls.py:3"]);
     }
 }
