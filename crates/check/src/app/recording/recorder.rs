@@ -38,6 +38,7 @@ const REQUESTS_MAX: usize = 20_000;
 const YIELDED_MAX: usize = 200;
 const OVERLAP: &str =
     "it idled for 2 s, so later requests ran beside it, and its writes may have overlapped theirs";
+const OVERDUE: &str = "its response did not end in time. If it is only slow, raise --patience";
 
 struct Recorder<'r, 'a> {
     testbed: &'r mut Testbed<'a>,
@@ -175,7 +176,8 @@ impl Recorder<'_, '_> {
             self.testbed.addresses[&Slot::A].app,
             self.selection.room(),
         );
-        let has_ended = self.await_response(&mut relayed).await;
+        let yield_reason = self.await_response(&mut relayed).await;
+        let has_ended = yield_reason.is_none();
         let has_job = has_ended && self.await_later_work(&relayed, started).await;
 
         let (steps, exchanges, violation) = gate.take_recorded();
@@ -209,12 +211,7 @@ impl Recorder<'_, '_> {
                 "it changes the schema, which a recording cannot restore. Let the setup do that",
             );
             let no_response = (observed.request.status == 0).then_some("it got no response");
-            (!has_ended)
-                .then_some(OVERLAP)
-                .or(schema)
-                .or(no_response)
-                .or(body_problem)
-                .map(str::to_owned)
+            yield_reason.or(schema).or(no_response).or(body_problem).map(str::to_owned)
         });
         self.has_written |= observed.writes;
         if !has_ended {
@@ -224,24 +221,26 @@ impl Recorder<'_, '_> {
         Ok(observed)
     }
 
-    /// Returns false if the request has yielded instead.
-    async fn await_response(&mut self, relayed: &mut RelayedRequest) -> bool {
+    /// Returns why the request has yielded instead, if it has.
+    async fn await_response(&mut self, relayed: &mut RelayedRequest) -> Option<&'static str> {
         let deadline = Instant::now() + self.testbed.context.project.patience;
         loop {
             relayed.ended.run_until_cancelled(self.queue.receive()).await;
             relayed.observe(self.testbed.gate());
             if relayed.ended.is_cancelled() {
-                return true;
+                return None;
             }
-            let Some(app) = &self.testbed.processes[Slot::A] else { return false };
+            let Some(app) = &self.testbed.processes[Slot::A] else { return Some(OVERDUE) };
             if relayed.active_at.elapsed() >= waits::OWN_REQUEST {
                 self.queue.pass_own_requests(app, self.testbed.addresses[&Slot::A].app);
             }
             let is_in_the_way = !self.queue.is_empty() || self.queue.clients.have_ended();
-            if is_in_the_way
-                && (relayed.may_yield() && app.is_asleep() || Instant::now() > deadline)
-            {
-                return false;
+            if is_in_the_way && relayed.may_yield() && app.is_asleep() {
+                return Some(OVERLAP);
+            }
+            // Also if no other request waits: the client may be waiting for this one.
+            if Instant::now() > deadline {
+                return Some(OVERDUE);
             }
         }
     }
