@@ -251,6 +251,7 @@ impl Recorder<'_, '_> {
         let testbed = &*self.testbed;
         let gate = testbed.gate();
         let responded_at = Instant::now();
+        let mut expected_until = responded_at;
         let (may_write, is_prompt) = {
             let steps = &gate.borrow().steps;
             (
@@ -291,6 +292,11 @@ impl Recorder<'_, '_> {
                     .flat_map(|slot| &testbed.processes[*slot])
                     .all(Process::is_asleep)
             };
+            if !is_prompt && job_at.is_none() && self.expects_work(relayed, responded_at) {
+                self.queue.receive().await;
+                expected_until = Instant::now();
+                continue;
+            }
             let is_settled = !may_write
                 || is_prompt
                 || Instant::now() >= quiet_since + waits::SETTLED && are_asleep();
@@ -299,11 +305,24 @@ impl Recorder<'_, '_> {
             } else {
                 waits::OPEN_TRANSACTION + poll_period
             };
-            if is_settled && !has_transaction || responded_at.elapsed() > limit {
+            if is_settled && !has_transaction || expected_until.elapsed() > limit {
                 return job_at.is_some() && may_write;
             }
             time::sleep(waits::FIRST_TICK.max(responded_at.elapsed() / 4).min(waits::TICK)).await;
         }
+    }
+
+    /// Whether a request's first write may be yet to come. A 202 says so. After any other success,
+    /// the wait must not delay the client, because a search or a login may never write.
+    fn expects_work(&self, relayed: &RelayedRequest, responded_at: Instant) -> bool {
+        let traffic = self.testbed.gate().borrow();
+        let mut writes = traffic.steps.iter().filter(|step| step.has_effect());
+        let is_pending = match traffic.exchanges.first().and_then(|exchange| exchange.status) {
+            Some(202) => !writes.any(|step| step.follows_response),
+            Some(..400) => writes.next().is_none() && self.queue.is_empty(),
+            _ => false,
+        };
+        is_pending && !relayed.request.method.is_safe() && responded_at.elapsed() < waits::LATE_WORK
     }
 
     /// Accounts for the statements that were sent between two turns.

@@ -89,6 +89,9 @@ pub(crate) struct Selection {
     pub summary: RecordingSummary,
     /// The statements that wrote after a response, with their tables.
     pub late_writes: BTreeMap<Label, String>,
+    /// The routes of the requests that were meant to write, and succeeded, but changed nothing in
+    /// their turn.
+    pub effectless_routes: BTreeSet<String>,
     pub(super) routes: Routes,
     /// Whether the first request with each signature was done with its response.
     signatures: BTreeMap<Signature, bool>,
@@ -141,16 +144,20 @@ impl Selection {
         request.route.clone_from(&signature.0);
         self.routes.learn(request, &run.state.changes);
         let is_prompt = !*has_job && linger.is_zero();
+        let is_wanted = only.is_empty()
+            || only.iter().any(|route| route.split(" #").next() == Some(&request.route));
         if !*writes {
+            let has_room = self.effectless_routes.len() < LEFT_OUT_MAX;
+            if is_wanted && has_room && !request.method.is_safe() && request.status < 400 {
+                self.effectless_routes.insert(request.route.clone());
+            }
             self.idle_signatures.insert(signature);
             return false;
         }
         self.summary.writing += 1;
         let is_known = self.signatures.contains_key(&signature);
         let is_full = (self.selected.len() == SELECTED_MAX).then(|| format!("a recording checks at most {SELECTED_MAX} different requests. Select some with --only"));
-        if !only.is_empty()
-            && !only.iter().any(|route| route.split(" #").next() == Some(&request.route))
-        {
+        if !is_wanted {
             self.summary.filtered += 1;
             self.signatures.insert(signature, is_prompt);
         } else if is_known {

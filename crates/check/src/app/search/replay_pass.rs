@@ -18,7 +18,7 @@ use crate::{
     },
     engine::{
         inconclusive::{Inconclusive, Measured},
-        text::shorten,
+        text::{list, shorten},
     },
 };
 
@@ -196,6 +196,10 @@ fn account_for_late_work(
         !gate.borrow().background.contains(label) && !runner.ignored.has_word(table)
     });
     gate.add_background(&polls);
+    note_unowned_writes(
+        selection,
+        &late.values().cloned().collect::<BTreeSet<_>>() - steady_tables,
+    );
     if selection.selected.len() <= WATCHED_MAX {
         selection
             .selected
@@ -208,4 +212,22 @@ fn account_for_late_work(
         runner.ignored.add_background(&selection.summary.background_tables);
     }
     gate.forget_idle_statements();
+}
+
+/// A late write that no replay has repeated may be the work of a request that seemed to change
+/// nothing, and so is not checked.
+fn note_unowned_writes(selection: &mut Selection, tables: BTreeSet<String>) {
+    let Selection { selected, summary, effectless_routes, .. } = selection;
+    if tables.is_empty() {
+        return;
+    }
+    let reason = format!(
+        "it changed nothing before the next request, but a later write to {} may be its work. To check it, let the client wait after it",
+        list(Vec::from_iter(tables))
+    );
+    for route in effectless_routes.iter() {
+        if selected.iter().all(|selected| selected.request.route != *route) {
+            summary.leave_out(route, &reason);
+        }
+    }
 }
