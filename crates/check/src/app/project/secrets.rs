@@ -10,9 +10,13 @@ use hyper::{HeaderMap, Uri, header};
 use percent_encoding::percent_decode;
 use serde_json::Value;
 
+use crate::app::project::recorded_request::RecordedRequest;
+
 /// A report shortens values, so any piece of a secret with this many bytes is masked.
 const PIECE: usize = 8;
-const PIECES_MAX: usize = 2_000_000;
+/// For the requests that are checked, and again for the others. A cookie that changes with each
+/// response fills only the second set.
+const PIECES_MAX: usize = 1_500_000;
 /// A shorter password is masked as a whole word. A shorter cookie is no secret.
 const WORDS_MAX: usize = 1_000;
 /// How much of a body is searched, from its start and from its end.
@@ -35,12 +39,18 @@ const MASK: &str = "***";
 
 #[derive(Debug, Default)]
 pub(crate) struct Secrets {
+    checked: SecretSet,
+    others: SecretSet,
+}
+
+#[derive(Debug, Default)]
+struct SecretSet {
     pieces: HashSet<[u8; PIECE]>,
     words: BTreeSet<String>,
 }
 
-impl Secrets {
-    pub(crate) fn add_request(&mut self, uri: &Uri, headers: &HeaderMap, body: &[u8]) {
+impl SecretSet {
+    fn add_request(&mut self, uri: &Uri, headers: &HeaderMap, body: &[u8]) {
         for (name, value) in headers {
             let value = String::from_utf8_lossy(value.as_bytes());
             if name == header::COOKIE {
@@ -137,18 +147,27 @@ impl Secrets {
             self.words.insert(secret.to_owned());
         }
     }
+}
+
+impl Secrets {
+    pub(crate) fn add(&mut self, request: &RecordedRequest, is_checked: bool) {
+        let set = if is_checked { &mut self.checked } else { &mut self.others };
+        set.add_request(&request.uri, &request.headers, &request.body);
+    }
 
     pub(crate) fn mask(&self, text: &str) -> String {
+        let sets = [&self.checked, &self.others];
         let mut is_hidden = vec![false; text.len()];
         for (start, _) in text
             .as_bytes()
             .windows(PIECE)
             .enumerate()
-            .filter(|(_, piece)| self.pieces.contains(*piece))
+            .filter(|(_, piece)| sets.iter().any(|set| set.pieces.contains(*piece)))
         {
             is_hidden[start..start + PIECE].fill(true);
         }
-        for (start, word) in self.words.iter().flat_map(|word| text.match_indices(word)) {
+        let words = sets.iter().flat_map(|set| &set.words);
+        for (start, word) in words.flat_map(|word| text.match_indices(word)) {
             let end = start + word.len();
             if !text[..start].ends_with(char::is_alphanumeric)
                 && !text[end..].starts_with(char::is_alphanumeric)
@@ -185,7 +204,7 @@ mod tests {
             let headers = headers.iter().map(|(name, value)| {
                 (header::HeaderName::from_static(name), value.parse().unwrap())
             });
-            secrets.add_request(&uri.parse().unwrap(), &headers.collect(), body.as_bytes());
+            secrets.others.add_request(&uri.parse().unwrap(), &headers.collect(), body.as_bytes());
         };
         add(
             "/?access_token=query-0001",
@@ -207,5 +226,14 @@ mod tests {
         );
         let text = "query-0001 's:cookie-00…' hunter2 'form 0003!' bearer-0004 json-0005 part-0006 en ordinary text";
         assert_eq!(secrets.mask(text), "*** '***…' *** '***' *** *** *** en ordinary text");
+    }
+
+    #[test]
+    fn other_requests_leave_room_for_the_secrets_of_a_checked_one() {
+        let mut secrets = Secrets::default();
+        secrets.others.pieces.extend((0..PIECES_MAX as u64).map(u64::to_le_bytes));
+        let login = RecordedRequest { body: "password=form-0001".into(), ..Default::default() };
+        secrets.add(&login, true);
+        assert_eq!(secrets.mask("form-0001"), "***");
     }
 }

@@ -152,6 +152,7 @@ impl Recorder<'_, '_> {
     async fn record_request(&mut self, arrival: Arrival, partner: Option<Arrival>) -> Measured<()> {
         let mut observed = self.relay(arrival).await?;
         let is_selected = self.selection.consider(&mut observed, &self.settings.only);
+        self.settings.secrets.lock().add(&observed.request, is_selected);
         if is_selected {
             observed.request.checkpoint = self.testbed.checkpoints.keep();
             let name = self.selection.add(observed);
@@ -159,6 +160,7 @@ impl Recorder<'_, '_> {
         }
         if let Some(partner) = partner {
             let observed = self.relay(partner).await?;
+            self.settings.secrets.lock().add(&observed.request, is_selected);
             self.selection.add_partner(observed, is_selected);
         }
         Ok(())
@@ -182,7 +184,6 @@ impl Recorder<'_, '_> {
 
         let (steps, exchanges, violation) = gate.take_recorded();
         let (request, body_problem) = relayed.take_request();
-        self.settings.secrets.lock().add_request(&request.uri, &request.headers, &request.body);
         let mut changes = Vec::new();
         let mut changes_schema = steps.iter().any(|step| step.statement.defeats_undo_log);
         for store in
