@@ -1,8 +1,6 @@
 //! An update records only the columns that it changed. One that stores a time or a serialized map
 //! sometimes leaves its column as it was, which must not look like another outcome.
 
-use serde_json::Value;
-
 use std::{
     borrow::Cow,
     collections::{BTreeMap, BTreeSet},
@@ -41,13 +39,16 @@ impl Padding {
     pub(super) fn apply<'a>(&self, records: &'a [Record]) -> Cow<'a, [Record]> {
         let mut padded = Cow::Borrowed(records);
         for (index, record) in records.iter().enumerate().filter(|_| !self.0.is_empty()) {
-            let columns = row_id(record).and_then(|row| self.0.get(&row)).into_iter().flatten();
-            for column in columns.filter(|column| record.fields.get(column).is_none()) {
-                let fields = padded[index].fields().chain([(column, &record.seeded[column])]);
-                let fields: BTreeMap<String, Value> =
-                    fields.map(|(name, value)| (name.clone(), value.clone())).collect();
-                padded.to_mut()[index].fields = fields.into_iter().collect();
-            }
+            let Some(columns) = row_id(record).and_then(|row| self.0.get(&row)) else { continue };
+            // In the order of the table's columns, as every other record has them.
+            let seeded = record.seeded.as_object().into_iter().flatten();
+            let fields = seeded.filter_map(|(column, old)| {
+                Some((
+                    column.clone(),
+                    record.fields.get(column).or(columns.contains(column).then_some(old))?.clone(),
+                ))
+            });
+            padded.to_mut()[index].fields = fields.collect();
         }
         padded
     }

@@ -277,3 +277,14 @@ fn an_unknown_name_lists_the_known_ones() {
     }
     assert!(check("POST /v1/events").is_ok() && check("email.body").is_ok());
 }
+
+#[test]
+fn a_long_value_that_an_update_sometimes_keeps_is_one_outcome() {
+    let seed = "-s|1|0123456789abcdef|0";
+    let [kept, changed] = ["s|1|0123456789abcdef|1", "s|1|fedcba9876543210|1"];
+    assert_eq!(differences([&[seed, kept], &[seed, changed]], &[seed, kept]), [""; 0]);
+    let lost = [seed, "s|1|0123456789abcdef|2"];
+    assert_eq!(differences([&[seed, kept], &[seed, changed]], &lost), ["s.b: 2 for 1"]);
+    // A status that only one run changes is another outcome.
+    assert!(learn([&["-s|1|new|0", "s|1|new|1"], &["-s|1|new|0", "s|1|paid|1"]]).is_none());
+}
