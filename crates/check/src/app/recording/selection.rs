@@ -75,8 +75,7 @@ pub(crate) struct Selected {
     /// The other buyer's request in the same state.
     pub partner: Option<RecordedRequest>,
     pub calibration: Calibration,
-    /// The tables that it wrote.
-    pub tables: BTreeSet<String>,
+    pub tables: WrittenTables,
     row_use: RowUse,
 }
 
@@ -202,7 +201,7 @@ impl Selection {
             request,
             partner: None,
             calibration,
-            tables: written_tables(&run),
+            tables: WrittenTables::of(&run),
             row_use,
         });
         name
@@ -247,10 +246,21 @@ impl Selection {
     }
 }
 
-pub(crate) fn written_tables(run: &Run) -> BTreeSet<String> {
-    run.steps
-        .iter()
-        .filter(|step| step.has_effect())
-        .filter_map(|step| step.statement.target.clone())
-        .collect()
+pub(crate) struct WrittenTables {
+    pub all: BTreeSet<String>,
+    pub before_response: BTreeSet<String>,
+}
+
+impl WrittenTables {
+    pub(crate) fn of(run: &Run) -> Self {
+        let writes = || run.steps.iter().filter(|step| step.has_effect());
+        let table = |step: &Step| step.statement.target.clone();
+        Self {
+            all: writes().filter_map(table).collect(),
+            before_response: writes()
+                .filter(|step| !step.follows_response)
+                .filter_map(table)
+                .collect(),
+        }
+    }
 }

@@ -8,7 +8,7 @@ use crate::{
     app::{
         judge::success,
         project::operation::Operation,
-        recording::selection::{Selection, written_tables},
+        recording::selection::{Selection, WrittenTables},
         run::{
             actors::Conditions, calibration::Calibration, cast::Cast, history::Run, ids::Role,
             runner::Runner,
@@ -45,6 +45,30 @@ enum Cause {
     Other,
 }
 
+/// What the replays have shown about the tables that the recorded requests wrote.
+#[derive(Default)]
+struct Steadiness {
+    /// A request wrote it before its response, both times.
+    foreground: BTreeSet<String>,
+    /// A request wrote it only one of the two times.
+    erratic: BTreeSet<String>,
+    /// A request wrote it both times.
+    steady: BTreeSet<String>,
+}
+
+impl Steadiness {
+    fn add(&mut self, recorded: &WrittenTables, replayed: &WrittenTables) {
+        self.foreground.extend(&recorded.before_response & &replayed.before_response);
+        self.erratic.extend(&recorded.all ^ &replayed.all);
+        self.steady.extend(&recorded.all & &replayed.all);
+    }
+
+    fn is_background(&self, table: &String) -> bool {
+        !self.foreground.contains(table)
+            && (self.erratic.contains(table) || !self.steady.contains(table))
+    }
+}
+
 /// Returns for each request whether it replays, and completes its calibration.
 pub(super) async fn replay_all(
     runner: &mut Runner<'_>,
@@ -54,7 +78,7 @@ pub(super) async fn replay_all(
     let ended_at = Instant::now();
     let project = runner.project();
     let count = selection.selected.len();
-    let mut steady_tables = BTreeSet::new();
+    let mut steadiness = Steadiness::default();
     let mut failures = Vec::new();
     for (index, (operation, selected)) in operations.iter().zip(&selection.selected).enumerate() {
         runner
@@ -64,7 +88,7 @@ pub(super) async fn replay_all(
         runner.calibration = selected.calibration.clone();
         let cast = Cast::pair(project, [operation; 2]);
         match replay(runner, &cast, Role::B).await? {
-            Ok(run) => steady_tables.extend(&written_tables(&run) & &selected.tables),
+            Ok(run) => steadiness.add(&selected.tables, &WrittenTables::of(&run)),
             Err((status, difference)) => {
                 let cause = match status {
                     _ if replay(runner, &cast, Role::A).await?.is_ok() => Cause::Memory,
@@ -113,7 +137,7 @@ pub(super) async fn replay_all(
         return Err(most_fail(selection, &failures, *cause));
     }
     time::sleep_until(ended_at + waits::LATE_WORK).await;
-    account_for_late_work(runner, selection, &steady_tables);
+    account_for_late_work(runner, selection, &steadiness);
     Ok(replays)
 }
 
@@ -170,12 +194,11 @@ fn most_fail(
 }
 
 /// Work after a response is waited for if that is affordable. Otherwise, the tables that it writes
-/// at no fixed time are not compared. `steady_tables` were written by the recording and the replay
-/// of one request.
+/// at no fixed time are not compared.
 fn account_for_late_work(
     runner: &mut Runner<'_>,
     selection: &mut Selection,
-    steady_tables: &BTreeSet<String>,
+    steadiness: &Steadiness,
 ) {
     let gate = runner.testbed.gate().clone();
     let mut late = mem::take(&mut selection.late_writes);
@@ -198,7 +221,7 @@ fn account_for_late_work(
     gate.add_background(&polls);
     note_unowned_writes(
         selection,
-        &late.values().cloned().collect::<BTreeSet<_>>() - steady_tables,
+        &late.values().cloned().collect::<BTreeSet<_>>() - &steadiness.steady,
     );
     if selection.selected.len() <= WATCHED_MAX {
         selection
@@ -206,7 +229,7 @@ fn account_for_late_work(
             .iter_mut()
             .for_each(|selected| selected.calibration.must_watch |= !late.is_empty());
     } else {
-        late.retain(|_, table| !steady_tables.contains(table));
+        late.retain(|_, table| steadiness.is_background(table));
         gate.add_background(&late.keys().copied().collect());
         selection.summary.background_tables = late.into_values().collect();
         runner.ignored.add_background(&selection.summary.background_tables);
