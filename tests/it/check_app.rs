@@ -14,6 +14,8 @@ mod init;
 mod isolation;
 mod messages;
 mod project_file;
+#[cfg(target_os = "linux")]
+mod recording;
 mod requests;
 mod run_counts;
 mod safety;
