@@ -1,6 +1,7 @@
 //! Explains a finding: which anomaly it is, where in the source, and which fix removes it.
 
 pub(crate) mod anomaly;
+mod conflicting;
 mod cycle;
 mod deadlock;
 pub(crate) mod explanation;

@@ -13,5 +13,6 @@ pub(crate) mod prerequisites;
 pub(crate) mod public_port;
 mod redis_seed;
 mod seed;
+mod seed_switch;
 pub(crate) mod servers;
 mod worker_startup;

@@ -150,6 +150,7 @@ impl Schedule {
             return Some(false);
         };
         let is_stale = out_kind == "read-write"
+            && (!says("changed it") || read.began < missed.ended)
             && missed.has_effect()
             && read.began < self.committed_at(missed);
         let names = |step: &Step| sentence.starts_with(&step.actor);

@@ -4,8 +4,8 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     diagnosis::{
-        cycle::{self, Conflicting},
-        deadlock,
+        conflicting::Conflicting,
+        cycle, deadlock,
         explanation::{Anomaly, Explanation},
         graph::{Dependency, Graph},
         harmed::{self, Harmed},

@@ -2,31 +2,20 @@
 
 use crate::app::{
     diagnosis::{
+        conflicting::Conflicting,
         explanation::{Anomaly, Explanation},
-        graph::{Cycle, DependencyKind, Graph},
-        harmed::Harmed,
+        graph::{Cycle, DependencyKind},
         locks,
         overlap::{self, Overlap},
         stale_read,
         timeline::Timeline,
     },
-    judge::baseline::Baseline,
     run::step::StepIndex,
     statement::{
         reply::{Conflict, Reply},
         sql_facts::{Aggregate, Kind},
     },
 };
-
-/// A cycle, with what is needed to read it.
-#[derive(Clone, Copy)]
-pub(super) struct Conflicting<'a> {
-    pub timeline: &'a Timeline<'a>,
-    pub graph: &'a Graph<'a>,
-    pub harmed: &'a Harmed,
-    pub baseline: &'a Baseline<'a>,
-    pub cycle: Cycle,
-}
 
 pub(super) fn explain(conflicting: Conflicting<'_>) -> Option<Explanation> {
     let Conflicting { timeline, cycle, .. } = conflicting;

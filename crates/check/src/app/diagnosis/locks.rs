@@ -2,8 +2,8 @@
 
 use crate::app::{
     diagnosis::{
+        conflicting::StaleRead,
         explanation::{Anomaly, Explanation},
-        stale_read::StaleRead,
         timeline::Timeline,
     },
     run::step::{Step, StepIndex},

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     diagnosis::{
-        cycle::Conflicting,
+        conflicting::{Conflicting, StaleRead},
         explanation::{Anomaly, Candidate, Explanation},
         graph::{Cycle, DependencyKind},
         locks,
@@ -24,15 +24,6 @@ const SERIALIZABLE: &str = "run the transaction at `SERIALIZABLE`, and retry it 
 
 /// The most further reads that are shown, and tried with `FOR UPDATE`.
 const READS_MAX: usize = 3;
-
-#[derive(Debug, Clone, Copy)]
-pub(super) struct StaleRead {
-    pub read: StepIndex,
-    /// What the same actor then did.
-    pub write: StepIndex,
-    /// The other actor's write that the read missed.
-    pub missed: StepIndex,
-}
 
 pub(super) fn explain(conflicting: Conflicting<'_>) -> Option<Explanation> {
     let Conflicting { timeline, graph, cycle, .. } = conflicting;
@@ -79,6 +70,7 @@ fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explan
     let [reader, writer, rival_write] = [read, write, missed].map(|step| &timeline[step].statement);
     let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
     let table = rival_write.target.as_deref().unwrap_or("the data");
+    let moment = moment(timeline, stale);
     let is_aggregate = !reader.facts.aggregates.is_empty();
     let overwrites = back.kind == DependencyKind::WriteWrite
         && overwrites(&timeline[back.from], &timeline[back.to]);
@@ -91,7 +83,14 @@ fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explan
     } else if graph.is_after_commit(&out) {
         after_commit(timeline, stale)
     } else if back.kind == DependencyKind::WriteRead && overlap::is_read(&timeline[back.to]) {
-        let advice = "Commit the writes in one transaction, and read both values in one statement, or in one transaction at `REPEATABLE READ`.";
+        let start = if timeline.share_transaction(missed, back.from) || missed == back.from {
+            "Read"
+        } else {
+            "Commit the writes in one transaction, and read"
+        };
+        let advice = format!(
+            "{start} both values in one statement, or in one transaction at `REPEATABLE READ`."
+        );
         Explanation::new(
             Anomaly::ReadSkew,
             format!(
@@ -110,12 +109,13 @@ fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explan
             ),
             advice,
         )
+        .beside([back.to])
     } else if overwrites && writer.is_insert() {
         let advice = "Compute the new value inside the upsert, from the stored column. `FOR UPDATE` cannot lock a row that does not exist.";
         Explanation::new(
             Anomaly::LostUpdate,
             format!(
-                "{victim} had read {table} before {rival} changed it, and then overwrote {rival}'s write."
+                "{victim} had read {table} before {rival} {moment}, and then overwrote {rival}'s write."
             ),
             advice,
         )
@@ -131,7 +131,7 @@ fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explan
         Explanation::new(
             Anomaly::LostUpdate,
             format!(
-                "{victim} had read {table} before {rival} changed it, and then overwrote {rival}'s write."
+                "{victim} had read {table} before {rival} {moment}, and then overwrote {rival}'s write."
             ),
             advice,
         )
@@ -145,6 +145,11 @@ fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explan
         one_row(conflicting, stale, overwrites)
     };
     Some(explanation)
+}
+
+/// What the other actor did only after the stale read.
+fn moment(timeline: &Timeline<'_>, StaleRead { read, missed, .. }: StaleRead) -> &'static str {
+    if timeline.time(read) < timeline.time(missed) { "changed it" } else { "committed its change" }
 }
 
 /// Whether `later` stores a value of its client in a column that `earlier` has set.
@@ -267,6 +272,7 @@ fn one_row(
 ) -> Explanation {
     let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
     let reader = &timeline[read].statement;
+    let moment = moment(timeline, StaleRead { read, write, missed });
     let table = timeline[missed].statement.target.as_deref().unwrap_or("the data");
     let last =
         [write, back.to].into_iter().max_by_key(|step| timeline.time(*step)).unwrap_or(write);
@@ -285,7 +291,17 @@ fn one_row(
         advice += " If the service accepts an idempotency key, also send one that is the same for both, such as the row's id.";
     }
     let returns_it = |assignment: &Assignment| matches!(&timeline[read].reply, Reply::Rows { columns, .. } if columns.is_empty() || columns.iter().any(|name| name.to_lowercase().ends_with(&assignment.column)));
+    // If both set the same state, such as 'shipped', the harm is in what they do besides.
+    let sets_same_state = timeline[missed].statement.text == timeline[back.to].statement.text
+        && !harmed.is_written_by(&timeline[back.to])
+        && timeline[back.to]
+            .statement
+            .clauses
+            .values
+            .first()
+            .is_some_and(|it| it.parse::<f64>().is_err());
     let is_lost = overwrites
+        && !sets_same_state
         && timeline[missed].statement.target == timeline[back.to].statement.target
         && (harmed.is_written_by(&timeline[back.to])
             || write == back.to
@@ -294,7 +310,7 @@ fn one_row(
         Explanation::new(
             Anomaly::LostUpdate,
             format!(
-                "{victim} had read {table} before {rival} changed it, and then overwrote {rival}'s write."
+                "{victim} had read {table} before {rival} {moment}, and then overwrote {rival}'s write."
             ),
             advice,
         )
@@ -302,7 +318,7 @@ fn one_row(
         Explanation::new(
             Anomaly::CheckThenAct,
             format!(
-                "{victim} had read {table} before {rival} changed it, and acted on the old value."
+                "{victim} had read {table} before {rival} {moment}, and acted on the old value."
             ),
             advice,
         )
