@@ -117,8 +117,16 @@ fn blocks(lines: &[&str]) -> Vec<(Range<usize>, Vec<Frame>)> {
             ["at ", "#"].iter().any(|start| line.trim_start().starts_with(start))
                 || frame.file.ends_with(".go")
         };
-        match blocks.last_mut().filter(|(range, _)| lines[range.end..number].iter().all(is_filler))
-        {
+        // Ruby prints the rest of the message between the first frame and the second.
+        let follows_message = |frames: &[Frame], between: &[&str]| {
+            frames.len() == 1
+                && lines[number].trim_start().starts_with("from ")
+                && between.len() < MESSAGE_LINES_MAX
+        };
+        match blocks.last_mut().filter(|(range, frames)| {
+            let between = &lines[range.end..number];
+            between.iter().all(is_filler) || follows_message(frames, between)
+        }) {
             Some((range, frames)) => {
                 range.end = number + 1;
                 frames.push(frame);
