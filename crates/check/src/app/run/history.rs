@@ -102,6 +102,20 @@ pub(crate) struct Run {
 }
 
 impl Run {
+    /// The tables in which an insert may wait for the gap lock of a transaction.
+    pub(crate) fn gap_locked_tables(&self) -> impl Iterator<Item = &String> {
+        let locks = |step: &Step, table: &String| {
+            let statement = &step.statement;
+            step.transaction.is_some()
+                && statement.tables.contains(table)
+                && (statement.is_locking() || statement.may_change() && !statement.is_insert())
+        };
+        let inserts = self.steps.iter().filter(|step| step.statement.is_insert());
+        inserts
+            .filter_map(|step| step.statement.target.as_ref())
+            .filter(move |table| self.steps.iter().any(|step| locks(step, table)))
+    }
+
     /// A recorded request, as a run of A alone.
     pub(crate) fn of_recording(
         steps: Vec<Step>,

@@ -140,6 +140,9 @@ impl<'a> Runner<'a> {
                 .require_copy(format!("the application runs `{}`", step.statement.text));
         }
         let mut run = performed?;
+        for store in &mut self.testbed.stores {
+            store.gap_locked.extend(run.gap_locked_tables().cloned());
+        }
         if conditions.fault.is_some_and(|fault| fault.kind == FaultKind::WriteError) {
             self.recover_from_error(&run).await?;
         }

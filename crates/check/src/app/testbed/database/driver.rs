@@ -59,6 +59,9 @@ pub(super) trait Database {
     /// The requests that undo these changes. Inserted rows come first.
     fn undo(&mut self, entries: &[LogEntry]) -> Vec<String>;
 
+    /// The statement that removes the remains of deleted rows, if they would change the locks.
+    fn purge(&self, table: &Table) -> Option<String>;
+
     /// The statements that make the seed have a row `count` more times, without changing its table.
     /// The log then has the opposite change.
     fn shift_seed(&mut self, relation: usize, image: &str, count: i64) -> Vec<String>;

@@ -195,6 +195,11 @@ impl Database for Mysql {
         [before, transaction(&statements), after].concat()
     }
 
+    /// Until InnoDB purges a deleted row, a search for it locks that record instead of the gap.
+    fn purge(&self, table: &Table) -> Option<String> {
+        Some(format!("ALTER TABLE {} FORCE", table.quoted))
+    }
+
     fn shift_seed(&mut self, relation: usize, image: &str, count: i64) -> Vec<String> {
         let undo = format!("{}_undo", self.name);
         let mut statements = vec![format!(

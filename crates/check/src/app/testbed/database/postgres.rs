@@ -283,6 +283,11 @@ impl Database for Postgres {
         [transaction(&statements), compactions].concat()
     }
 
+    /// PostgreSQL locks no gaps.
+    fn purge(&self, _: &Table) -> Option<String> {
+        None
+    }
+
     fn shift_seed(&mut self, relation: usize, image: &str, count: i64) -> Vec<String> {
         self.ordered_seed.remove(&relation);
         vec![format!(

@@ -43,6 +43,8 @@ pub(crate) struct Store {
     contents: Option<Contents>,
     /// The tables whose seed has changed since their rows were ordered.
     shifted: BTreeSet<usize>,
+    /// The tables in which operations have both locked and inserted rows.
+    pub gap_locked: BTreeSet<String>,
     sequences: Positions,
     /// Where the sequences that the run has yet to create should begin.
     awaited: Positions,
@@ -66,6 +68,7 @@ impl Store {
             schema: Vec::new(),
             contents: None,
             shifted: BTreeSet::new(),
+            gap_locked: BTreeSet::new(),
             sequences: Positions::new(),
             awaited: Positions::new(),
         };
@@ -328,8 +331,22 @@ impl Store {
                     ))
                 })?;
             }
+            self.purge(&entries).await;
         }
         Ok(())
+    }
+
+    /// Makes the gap locks of the next run independent of the rows that were just removed.
+    async fn purge(&mut self, undone: &[LogEntry]) {
+        let tables: BTreeSet<&Arc<Table>> = undone.iter().map(|it| &it.change.table).collect();
+        for table in tables {
+            if self.gap_locked.contains(&table::word(&table.name))
+                && let Some(sql) = self.database.purge(table)
+            {
+                // If an open transaction prevents it, the server purges them by itself later.
+                self.database.connection().query(&sql).await.ok();
+            }
+        }
     }
 
     async fn read_sequences(&mut self) -> Measured<Positions> {
