@@ -223,7 +223,8 @@ impl Responses {
                     (Some("INSERT" | "UPDATE" | "DELETE" | "MERGE"), Some(count)) => {
                         self.reply = Reply::written(count);
                     }
-                    (Some("SELECT"), _) => {
+                    // A limit on the rows suspends the portal, and leaves out the tag.
+                    (verb, _) if verb == Some("SELECT") || message[0] == b's' => {
                         self.reply = Reply::Rows {
                             columns: mem::take(&mut self.columns),
                             first: self.first_row.take().unwrap_or_default(),
