@@ -214,7 +214,10 @@ impl FixTrial<'_, '_> {
         let conflicts = run.conflicts();
         for found in self.baseline.harms(&run) {
             let is_rejection = Tier::of(&found) == Tier::Error && !conflicts.is_empty();
-            if self.finding.harm.recurs_in(&found) {
+            // A fix may turn the error into one that a retry resolves.
+            let is_other_error =
+                is_rejection && conflicts.is_disjoint(&self.finding.run.conflicts());
+            if self.finding.harm.recurs_in(&found) && !is_other_error {
                 return Ok(Some(Trial::StillFails));
             }
             if !is_rejection && self.runner.project().severity(found.verdict) == Severity::Failure {
