@@ -45,7 +45,7 @@ pub(crate) fn add_of_pass(
     gap::add(
         gaps,
         Gap::UncomparedValue,
-        keys.map(|key| format!("{}, which no serial run leaves", key_name(key))),
+        keys.map(|key| format!("{}, which no serial run with these rows leaves", key_name(key))),
     );
     gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run));
     // Code that has met a conflict may send and print what no serial run does.

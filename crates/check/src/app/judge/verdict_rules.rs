@@ -158,6 +158,16 @@ impl Judge {
         let peers = self.peers(outcome).filter(|it| it.samples.len() < 2);
         let mut plans: Vec<Plan> = peers.map(|it| it.plan.clone()).collect();
         plans.dedup();
+        // A report would otherwise take a generated id of the nearest order for a difference.
+        if let Some(any) = self.references.first().filter(|_| self.peers(outcome).next().is_none())
+        {
+            let Harm { nearest, differences, .. } = self.nearest(Verdict::Race, outcome, any);
+            let is_new =
+                self.references.iter().any(|it| it.plan == nearest && it.samples.len() < 2);
+            plans.extend(
+                (is_new && differences.iter().any(Difference::is_in_key)).then_some(nearest),
+            );
+        }
         plans
     }
 
@@ -169,6 +179,15 @@ impl Judge {
     /// The references whose rows and calls an outcome has too.
     pub(crate) fn matching<'a>(&'a self, outcome: &'a Outcome) -> Vec<&'a Reference> {
         self.peers(outcome).filter(|it| it.pattern.matches(outcome.sample(), false)).collect()
+    }
+
+    /// The references that update the seeded rows as an outcome does, whatever rows they add.
+    fn with_same_updates<'a>(&'a self, outcome: &'a Outcome) -> Vec<&'a Reference> {
+        let updates = |outcome: &'a Outcome| {
+            Vec::from_iter(outcome.effects().filter(|it| it.effect != Effect::Inserted))
+        };
+        let own = updates(outcome);
+        self.peers(outcome).filter(|it| !own.is_empty() && updates(&it.samples[0]) == own).collect()
     }
 
     /// The names of the messages in which an outcome differs from every serial run with its rows.
@@ -222,7 +241,7 @@ impl Judge {
             return self
                 .wrong_reply(outcome, &matching)
                 .into_iter()
-                .chain(stale_cache(outcome, &matching))
+                .chain(stale_cache(outcome, &matching, &self.with_same_updates(outcome)))
                 .collect();
         };
         if is_serial {
@@ -295,7 +314,7 @@ impl Judge {
         let matching: Vec<&Reference> =
             once().filter(|it| it.pattern.matches(outcome.sample(), false)).collect();
         if !matching.is_empty() {
-            return stale_cache(outcome, &matching).filter(|_| has_fault);
+            return stale_cache(outcome, &matching, &[]).filter(|_| has_fault);
         }
         let harms = once().map(|reference| {
             let mut differences = reference.pattern.differences(outcome.sample(), false);
@@ -360,12 +379,16 @@ impl Judge {
 }
 
 /// The keys must be those of one serial order. A key that is missing is a cache miss, so an order
-/// that leaves it out says nothing about its value, and another order has to.
-fn stale_cache(outcome: &Outcome, matching: &[&Reference]) -> Option<Harm> {
+/// that leaves it out says nothing about its value, and another order has to:
+/// one with the same rows, or else a `similar` one.
+fn stale_cache(outcome: &Outcome, matching: &[&Reference], similar: &[&Reference]) -> Option<Harm> {
     let mismatch = |reference: &Reference, key: &KeyId, value: &Value| {
         let patterns: Vec<ValuePattern<'_>> = match reference.key_pattern(key) {
             Some(own) => vec![own],
-            None => matching.iter().filter_map(|other| other.key_pattern(key)).collect(),
+            None => [matching, similar]
+                .into_iter()
+                .map(|others| Vec::from_iter(others.iter().filter_map(|it| it.key_pattern(key))))
+                .find(|patterns| !patterns.is_empty())?,
         };
         let texts: Option<Vec<_>> =
             patterns.iter().map(|it| it.mismatch(value, outcome.clock)).collect();

@@ -61,6 +61,12 @@ impl Difference {
         }
     }
 
+    /// Whether a new row has another key than its counterpart.
+    pub(crate) fn is_in_key(&self) -> bool {
+        let is_key = |cell: &Cell| self.row.iter().any(|(name, _)| *name == cell.column);
+        matches!(&self.kind, DifferenceKind::Changed { cells } if cells.iter().any(is_key))
+    }
+
     /// How much it counts when the nearest serial run is chosen.
     pub(crate) fn weight(&self) -> usize {
         match &self.kind {

@@ -54,12 +54,12 @@ fn each_difference_has_its_verdict_and_the_worst_one_counts() {
         (Outcome { has_expired_lease: true, ..sales(&[Role::B]) }, None),
         (Outcome { violation, ..sales(&[Role::B]) }, Some(Verdict::Invariant)),
         (orphan(), Some(Verdict::Leftover)),
-        (error(orphan()), Some(Verdict::Leftover)),
         (error(Outcome { has_deadlock: true, ..sales(&[Role::A]) }), Some(Verdict::Deadlock)),
         (error(sales(&[Role::A])), Some(Verdict::Error)),
     ] {
         assert_eq!(verdicts(&last_unit(), &outcome), Vec::from_iter(expected), "{outcome:?}");
     }
+    assert_eq!(verdicts(&last_unit(), &error(orphan())), [Verdict::Leftover, Verdict::Error]);
 }
 
 #[test]
