@@ -7,6 +7,7 @@ async fn assert_keys(files: &[(&str, &str)], expected: &[&str]) -> String {
     let project = TempProject::new(files);
     let (code, output) = project.check("--init").await;
     assert_eq!(code, 0, "{output}");
+    assert!(output.contains("press Enter: locklab check-app --record"), "{output}");
     let file = project.read("locklab.toml");
     let keys = file.lines().take_while(|line| !line.starts_with('['));
     let mut keys: Vec<&str> =

@@ -28,7 +28,7 @@ const DETECTORS: [fn(&Folder) -> Option<Backend>; 6] =
 /// Deep enough for `apps/api`.
 const DEPTH_MAX: usize = 2;
 const OPERATIONS: &str = r#"
-# Replace this with your own operations. Every pair is checked, and each operation against itself.
+# `locklab check-app --record` needs no operation. Without that flag, it checks these against each other.
 [operations.checkout]
 request = "POST /checkout"   # or run = "./checkout.sh", which exits with 0 only if it succeeded
 json = { customer = "$BUYER" }
@@ -158,7 +158,8 @@ fn instructions(backend: &Backend, migrator: &Backend, others: &[Backend]) -> St
             .then(|| "Found no command that starts the server: fill in `serve`.".to_owned()),
     );
     format!(
-        "{}\nReplace the sample operation. Then run:\n\n  locklab check-app\n",
+        "{}\nThen run this, use your application in a browser, and press Enter:\n\n  locklab check-app --record\n\n\
+         To check requests that you write yourself, replace the sample operation, and omit --record.\n",
         lines.join("\n")
     )
 }
