@@ -27,8 +27,8 @@ use crate::app::{
 };
 use locklab_report::counted;
 
-const SOURCE_HINT: &str =
-    "For source lines, make the application print the stack trace of an unexpected database error.";
+const SOURCE_HINT: &str = "For source lines, make the application print the stack trace of an unexpected database error, \
+    with the frames of your own code.";
 
 /// The statuses of an order, a payment or a job, in the order in which it passes through them.
 const STAGES: [&str; 5] = [

@@ -31,6 +31,7 @@ pub(super) fn commands(project: &Project) -> Vec<Fact> {
         is_notable: false,
     };
     let operations = project.operations().iter().map(|it| match &it.name {
+        Some(name) if it.recorded().is_some() => fact("Operation", name.to_string()),
         Some(name) => fact("Operation", format!("{name}: {}", it.action.display())),
         None => fact("Command", it.action.display()),
     });
