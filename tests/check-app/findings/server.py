@@ -10,6 +10,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 import psycopg
 import pymysql
+import redis
 
 SCHEMA = """
 CREATE TABLE accounts (id int PRIMARY KEY, balance int, views int);
@@ -136,6 +137,47 @@ def two_pauses(db):
         one(db, "SELECT value FROM settings WHERE name = 'invoice'")
         db.execute("UPDATE settings SET value = %s WHERE name = 'invoice'", [number])
     db.execute("UPDATE posts SET version = 1 WHERE id = 1")
+
+
+def gap_lock(db):
+    with transaction(db):
+        if not one(db, "SELECT buyer FROM totals WHERE buyer = %s FOR UPDATE", BUYER):
+            db.execute("INSERT INTO totals VALUES (%s, 0)", [BUYER])
+
+
+def late_number(db):
+    with transaction(db):
+        last = one(db, "SELECT max(id) FROM admins")
+        db.execute("INSERT INTO admins VALUES (%s)", [last + 1])
+
+
+def quote(db):
+    cache = redis.Redis.from_url(os.environ["REDIS_URL"])
+    price = cache.get("price")
+    if price is None:
+        price = one(db, "SELECT balance FROM accounts WHERE id = 1")
+        cache.set("price", price)
+    db.execute("INSERT INTO totals VALUES (%s, %s)", [BUYER, int(price)])
+
+
+def reprice(db):
+    db.execute("UPDATE accounts SET balance = 150 WHERE id = 1")
+    redis.Redis.from_url(os.environ["REDIS_URL"]).delete("price")
+
+
+def close_order(db, state, table):
+    if one(db, "SELECT state FROM posts WHERE id = 1") != "paid":
+        return 409
+    db.execute("UPDATE posts SET state = %s WHERE id = 1", [state])
+    db.execute(f"INSERT INTO {table} DEFAULT VALUES")
+
+
+def deliver(db):
+    return close_order(db, "shipped", "outbox")
+
+
+def cancel(db):
+    return close_order(db, "cancelled", "retry_log")
 
 
 def waited_read(db):

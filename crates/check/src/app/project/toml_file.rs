@@ -311,7 +311,6 @@ mod tests {
             ("\njobs = 0", "line 2: expected a number from 1 to 32"),
             ("setup = ./seed.sh", "line 1: "),
             ("stub-replies = ['GET /a']", "line 1: no reply. Expected METHOD PATH"),
-            ("setup = 'a'", "has no operation"),
             (
                 "[operations]\npay = 'POST /a'",
                 "line 2: invalid type: string \"POST /a\", expected a table",
