@@ -81,6 +81,8 @@ topics! {
     }
     "Check your code" {
         "check-app.md": "Find the race in your own checkout, with its source line, also in CI.",
+        "what-a-pass-proves.md": "The limits of check-app, its gaps and excuses, and exit code 2.",
+        "check-app-reference.md": "The flags, keys, variables, verdicts and anomalies of check-app.",
         "check.md": "Inject faults into your own Redis lock code, in any language.",
         "load-tests.md": "k6 scripts for Locklab and for your own endpoint."
             = include_str!("../../../load-tests/README.md"),

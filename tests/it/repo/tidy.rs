@@ -27,6 +27,8 @@ fn only_allowed_files_read_the_environment() {
             "crates/cli/src/environment.rs",
             "crates/embedded/src/clean_env.rs",
             "crates/check/src/app/testbed/environment.rs",
+            // Compiled only for tests.
+            "crates/check/src/app/reference.rs",
         ];
         let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
         let reads = code.into_iter().any(|line| line.contains("env::var"));
