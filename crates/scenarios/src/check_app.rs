@@ -130,7 +130,8 @@ struct Printer<'a> {
 
 impl Printer<'_> {
     fn notice(&self, text: &str) {
-        if self.shows_notices { writeln!(io::stderr(), "locklab: {text}").ok();
+        if self.shows_notices {
+            writeln!(io::stderr(), "locklab: {text}").ok();
         }
     }
 
