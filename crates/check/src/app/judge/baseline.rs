@@ -115,7 +115,7 @@ impl<'a> Baseline<'a> {
         self.sends_no_time && !self.stores_time()
     }
 
-    pub(crate) fn stores_time(&self) -> bool {
+    fn stores_time(&self) -> bool {
         self.judge.references.iter().any(|reference| reference.pattern.has_time())
     }
 

@@ -149,14 +149,10 @@ async fn enclose(
 ) -> Measured<()> {
     let others = baseline.judge.peer_plans(&run.outcome).into_iter().filter(|plan| plan != nearest);
     let mut plans: Vec<Plan> = iter::once(nearest.clone()).chain(others).collect();
-    // A run of both operations that is seconds apart from its first one can rule out a clock.
-    let is_complete = |plan: &Plan| {
-        plan.pauses.is_empty() && Role::OPERATIONS.iter().all(|role| plan.order.contains(role))
-    };
-    let first = baseline.serial.iter().find(|first| first.plan == *nearest && is_complete(nearest));
-    if let Some(Clock { start, length }) = first
-        .map(|first| first.outcome.clock)
-        .filter(|_| !baseline.sends_no_time && !baseline.stores_time())
+    // In runs within one second, a time in whole seconds looks like a constant.
+    let first = baseline.serial.iter().find(|first| first.plan == *nearest);
+    if let Some(Clock { start, length }) =
+        first.map(|first| first.outcome.clock).filter(|_| !baseline.sends_no_time)
     {
         let passed = Duration::try_from_secs_f64(clock::unix_now() - start - 2.0 * length)
             .unwrap_or_default();
