@@ -180,6 +180,19 @@ def cancel(db):
     return close_order(db, "cancelled", "retry_log")
 
 
+def stamped_row(db):
+    if not one(db, "SELECT buyer FROM totals WHERE buyer = 1"):
+        db.execute("INSERT INTO totals VALUES (1, %s)", [int(time.time())])
+
+
+def unlike(db):
+    one(db, "SELECT * FROM accounts WHERE id = 1")
+    with transaction(db):
+        if one(db, "SELECT id FROM posts WHERE id = 1"):
+            db.execute("DELETE FROM posts WHERE id = 1")
+            db.execute("UPDATE accounts SET views = views - 1 WHERE id = 1")
+
+
 def waited_read(db):
     with transaction(db):
         last = one(db, "SELECT number FROM invoices ORDER BY number DESC LIMIT 1 FOR UPDATE")

@@ -14,7 +14,7 @@ use crate::app::{
         overlap::{self, Overlap},
         timeline::{Time, Timeline},
     },
-    judge::baseline::Baseline,
+    judge::{baseline::Baseline, gravity},
     run::{
         ids::Role,
         step::{Step, StepIndex},
@@ -65,6 +65,8 @@ struct Node {
     /// When its write became visible, if it lasts.
     visible_at: Option<Time>,
     is_harmful: bool,
+    /// Whether it is in a log or a session table, while the harm is elsewhere.
+    is_bookkeeping: bool,
 }
 
 pub(super) struct Graph<'a> {
@@ -102,6 +104,8 @@ impl<'a> Graph<'a> {
                 is_changed: differs(timeline, index, baseline, step.role()),
                 visible_at: writes.then(|| timeline.visible_at(index)).flatten(),
                 is_harmful: harmed.is_written_by(step),
+                is_bookkeeping: !harmed.is_bookkeeping()
+                    && step.statement.target.as_deref().is_some_and(gravity::is_log),
             };
             (index, node)
         };
@@ -262,6 +266,16 @@ impl<'a> Graph<'a> {
         self.nodes[&edge.from].is_harmful || self.nodes[&edge.to].is_harmful
     }
 
+    /// Whether a step found its row gone or changed, and its transaction then did harm.
+    fn precedes_harm(&self, step: StepIndex) -> bool {
+        let timeline = self.timeline;
+        let does_harm = |later: StepIndex| {
+            timeline.share_transaction(step, later)
+                && self.nodes.get(&later).is_some_and(|it| it.is_harmful && it.visible_at.is_some())
+        };
+        timeline[step].is_void_write() && timeline.after(step).any(does_harm)
+    }
+
     /// The cycle that explains the harm best.
     pub(super) fn cycle(&self) -> Option<Cycle> {
         let timeline = self.timeline;
@@ -277,7 +291,11 @@ impl<'a> Graph<'a> {
         let scored = cycles.filter_map(|cycle| {
             let Cycle { out, back } = cycle;
             let shape = self.shape(cycle)?;
-            let is_harmful = self.touches_harm(&out) || self.touches_harm(&back);
+            let is_unchecked = self.precedes_harm(back.to);
+            let is_harmful = self.touches_harm(&out) || self.touches_harm(&back) || is_unchecked;
+            let last = self.nodes[&back.to];
+            // An operation that runs second does not send this write, so a stale read decided it.
+            let is_decided = last.is_harmful && last.is_stale.is_none();
             let is_certain = out.overlap.min(back.overlap) == Overlap::Certain;
             let has_evidence = match out.kind {
                 // No serial run says what a worker should have read.
@@ -304,9 +322,11 @@ impl<'a> Graph<'a> {
             is_supported.then_some((
                 (
                     has_evidence,
+                    !self.nodes[&out.to].is_bookkeeping,
                     is_harmful
                         && (is_certain
                             || self.evidence(&out) && back.kind != DependencyKind::WriteWrite),
+                    (is_unchecked, is_decided),
                     shape,
                     harm,
                     certainty,

@@ -9,6 +9,7 @@ use crate::app::{
             difference::{Difference, DifferenceKind},
             record::Source,
         },
+        gravity,
         verdict_rules::Harm,
     },
     run::step::{Step, StepIndex},
@@ -45,6 +46,12 @@ impl Harmed {
                 .differences
                 .iter()
                 .all(|difference| matches!(difference.source, Source::Reply | Source::Redis))
+    }
+
+    /// Whether all of it is in logs or sessions.
+    pub(super) fn is_bookkeeping(&self) -> bool {
+        let names = self.differences.iter().map(|difference| &difference.name);
+        names.chain(&self.failed).all(|name| gravity::is_log(name))
     }
 
     pub(super) fn is_written_by(&self, step: &Step) -> bool {

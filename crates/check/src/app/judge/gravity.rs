@@ -76,7 +76,7 @@ impl Gravity {
     pub(crate) fn of(difference: &Difference) -> Self {
         let is_negative = |text: &str| text.parse::<f64>().is_ok_and(|number| number < 0.0);
         match (&difference.kind, difference.source) {
-            _ if has_word(&difference.name, &LOG_WORDS) => Self::Bookkeeping,
+            _ if is_log(&difference.name) => Self::Bookkeeping,
             (DifferenceKind::Extra { .. }, Source::Call | Source::Email) => Self::Grave,
             (DifferenceKind::Changed { cells }, _)
                 if cells
@@ -106,6 +106,11 @@ impl Gravity {
             gravest => gravest.unwrap_or(Self::Usual),
         }
     }
+}
+
+/// Whether a table or a call only keeps the books, by its name.
+pub(crate) fn is_log(name: &str) -> bool {
+    has_word(name, &LOG_WORDS)
 }
 
 pub(crate) fn is_bookkeeping(cell: &Cell) -> bool {
