@@ -228,7 +228,14 @@ impl Finding {
         };
         let is_explained =
             self.diagnosis.explanation.is_some() && other.diagnosis.explanation.is_some();
+        // Without source lines, a common helper's statements say little about the cause.
+        let has_lines = own.iter().chain(&rival).any(|(_, line)| line.is_some());
+        let is_one_pair = self.fingerprint.operations == other.fingerprint.operations;
+        let [own_harm, rival_harm] = [self, other].map(|finding| {
+            BTreeSet::from_iter(finding.harm.differences.iter().map(|difference| &difference.name))
+        });
         is_explained
+            && (has_lines || is_one_pair || own_harm == rival_harm)
             && self.harm.verdict == other.harm.verdict
             && labels(&own) == labels(&rival)
             && !own.iter().any(is_elsewhere)
