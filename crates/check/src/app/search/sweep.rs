@@ -121,6 +121,12 @@ impl<'a> Check<'a> {
             failed.push((cast, calibration.clone()));
         }
         self.clear();
+        if let Some(recording) = &mut self.result.recording {
+            let operations = || failed.iter().flat_map(|(cast, _)| cast.operations());
+            recording
+                .checked
+                .retain(|name| operations().any(|(_, it)| it.name.as_ref() == Some(name)));
+        }
         for (cast, calibration) in failed {
             self.add(cast, 0, Some(calibration));
         }
