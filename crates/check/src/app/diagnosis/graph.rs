@@ -4,7 +4,10 @@
 //! A run is equivalent to a serial one unless each of two actors depends on the other (Adya, "Weak
 //! Consistency", 1999). So the shortest cycle has two edges, one in each direction.
 
-use std::{cmp::Reverse, collections::BTreeMap};
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use serde::Serialize;
 
@@ -276,6 +279,17 @@ impl<'a> Graph<'a> {
         timeline[step].is_void_write() && timeline.after(step).any(does_harm)
     }
 
+    /// Whether a reader had replaced the value itself before the write that it missed.
+    fn is_superseded(&self, edge: &Dependency) -> bool {
+        let timeline = self.timeline;
+        let replaces = |own: StepIndex| {
+            timeline.is_lasting(own)
+                && timeline.visible_at(own) < Some(timeline.time(edge.to))
+                && overlap::of_writes(&timeline[own], &timeline[edge.to]) == Overlap::Certain
+        };
+        edge.kind == DependencyKind::ReadWrite && timeline.after(edge.from).any(replaces)
+    }
+
     /// The cycle that explains the harm best.
     pub(super) fn cycle(&self) -> Option<Cycle> {
         let timeline = self.timeline;
@@ -288,6 +302,8 @@ impl<'a> Graph<'a> {
                 .map(|back| Cycle { out: *out, back: *back })
         });
         let paused = timeline.paused().map(|step| timeline[step].slot);
+        let superseded = self.edges.iter().filter(|edge| self.is_superseded(edge));
+        let superseded: BTreeSet<_> = superseded.map(|edge| (edge.from, edge.to)).collect();
         let scored = cycles.filter_map(|cycle| {
             let Cycle { out, back } = cycle;
             let shape = self.shape(cycle)?;
@@ -322,7 +338,8 @@ impl<'a> Graph<'a> {
             is_supported.then_some((
                 (
                     has_evidence,
-                    !self.nodes[&out.to].is_bookkeeping,
+                    !self.nodes[&out.to].is_bookkeeping
+                        && !superseded.contains(&(out.from, out.to)),
                     is_harmful
                         && (is_certain
                             || self.evidence(&out) && back.kind != DependencyKind::WriteWrite),
