@@ -179,7 +179,7 @@ fn held_before(
         .filter(|_| is_after_commit && lock != read)?;
     Some(
         Explanation::new(
-            Anomaly::ReadBeforeLock,
+            Anomaly::OldSnapshot,
             format!("{} read under the lock, but from a snapshot that its transaction took before it got the lock.", timeline.actor(read)),
             "Run this transaction at `READ COMMITTED`, where each statement sees the latest commits.",
         )
