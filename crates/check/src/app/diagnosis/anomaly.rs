@@ -208,7 +208,7 @@ fn partial_commit(timeline: &Timeline<'_>, harmed: &Harmed) -> Option<Explanatio
     } else if timeline[write].request != timeline[refusal].request {
         return None;
     } else {
-        "If that write may stay after a refusal, accept the finding. Otherwise, do both writes in one transaction, and roll it back when the operation fails."
+        "Do both writes in one transaction, and roll it back when the operation fails. Accept the finding only if the first write may stay."
     };
     let cause = format!(
         "{} failed after an earlier step of it had already taken effect.",
