@@ -221,7 +221,7 @@ fn dialect(scheme: &str) -> Option<Dialect> {
     postgres.or(is(&["mysql", "mariadb", "trilogy"]).then_some(Dialect::Mysql))
 }
 
-/// Whether a CI system runs this process. Some give it a terminal at which nobody answers.
+/// Whether a CI system runs this process. Some allocate a terminal, but are not interactive.
 #[must_use]
 pub fn is_ci() -> bool {
     let is_set = |name| env::var(name).is_ok_and(|it| !["", "0", "false"].contains(&it.as_str()));
