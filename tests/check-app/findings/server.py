@@ -71,6 +71,11 @@ def withdraw(db):
         db.execute("UPDATE accounts SET balance = %s WHERE id = 1", [balance - 30])
 
 
+def withdraw_and_log(db):
+    withdraw(db)
+    db.execute("INSERT INTO outbox DEFAULT VALUES")
+
+
 def view_and_more(db):
     """The variable GROWN names a race that the code gains."""
     view(db)

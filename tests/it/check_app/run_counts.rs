@@ -40,9 +40,11 @@ async fn three_runs_precede_the_first_schedule_and_three_confirm_a_finding() {
     assert_eq!((&report["result"], runs.len()), (&"pass".into(), 3 + 1), "{report:#}");
 
     // An accepted finding is confirmed like any other, but not diagnosed.
-    let (report, runs) = check(&["/withdraw".to_owned()], "--budget 1 --accept").await;
-    assert_eq!(list(&report, "accepted").len(), 1, "{report:#}");
-    assert!((3 + 1 + 1..=3 + 1 + 3).contains(&runs.len()), "{runs:?}");
+        for path in ["/withdraw", "/withdraw_and_log"] {
+        let (report, runs) = check(&[path.to_owned()], "--budget 1 --accept").await;
+        assert_eq!(list(&report, "accepted").len(), 1, "{report:#}");
+        assert!((3 + 1 + 1..=3 + 1 + 3).contains(&runs.len()), "{runs:?}");
+    }
 }
 
 #[tokio::test]

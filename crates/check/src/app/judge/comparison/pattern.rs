@@ -92,6 +92,9 @@ pub(crate) struct LooseCell<'a> {
 impl Pattern {
     /// `None` if the runs changed different numbers of rows, or different columns.
     pub(crate) fn learn(samples: &[Sample<'_>]) -> Option<Self> {
+        // Only in the order of their runs do the ids of a sequence grow.
+        let mut samples = samples.to_vec();
+        samples.sort_by(|one, other| one.clock.start.total_cmp(&other.clock.start));
         let padding = Padding::learn(samples.iter().map(|sample| sample.records));
         let padded: Vec<_> = samples.iter().map(|sample| padding.apply(sample.records)).collect();
         let mut runs: Vec<_> = padded.iter().map(|records| groups(records.iter())).collect();
