@@ -52,10 +52,14 @@ DO $$ DECLARE role name; BEGIN
   END LOOP;
 END $$";
 
-/// The schemas of the application.
-macro_rules! own_schemas {
-    () => {
-        "(SELECT oid FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$|locklab_undo$)')"
+/// Whether a column has the oid of one of the application's schemas. The planner applies the range
+/// first, and so skips the thousands of built-in objects: `public` is 2200, and users get 16384 and up.
+macro_rules! is_own_schema {
+    ($column:literal) => {
+        concat!(
+            "(", $column, " = 2200 OR ", $column, " >= 16384) AND ", $column,
+            " IN (SELECT oid FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$|locklab_undo$)')"
+        )
     };
 }
 
@@ -69,16 +73,16 @@ const QUERIES: Queries = Queries {
          FROM pg_class c
          JOIN pg_namespace n ON n.oid = relnamespace
          JOIN pg_attribute ON attrelid = c.oid AND attnum > 0 AND NOT attisdropped
-         WHERE relkind IN ('r', 'm') AND relispopulated AND relnamespace IN ",
-        own_schemas!(),
+         WHERE relkind IN ('r', 'm') AND relispopulated AND ", is_own_schema!("relnamespace"),
         " ORDER BY 2, attnum"
     ),
-    // An immutable function reads no table.
+        // An immutable function should read no table, but PostgreSQL does not enforce that.
     catalog: concat!(
         "SELECT property, name, other FROM (
            SELECT 'indirect', relname, '', relnamespace FROM pg_class
            WHERE relkind IN ('v', 'm', 'p', 'f') OR relhassubclass OR relispartition OR relrowsecurity
-           UNION SELECT 'indirect', proname, '', pronamespace FROM pg_proc WHERE provolatile <> 'i'
+           UNION SELECT 'indirect', proname, '', pronamespace FROM pg_proc
+           WHERE provolatile <> 'i' OR prosrc ~* '\\mfrom\\M|^$'
            UNION SELECT 'routine', proname, '', pronamespace FROM pg_proc WHERE provolatile = 'v'
            UNION SELECT 'committing', proname, '', pronamespace FROM pg_proc
            WHERE prokind = 'p' AND prosrc ~* '\\m(commit|rollback|call)\\M'
@@ -106,8 +110,7 @@ const QUERIES: Queries = Queries {
                         parent.relname, child.relname::text, parent.relnamespace
            FROM pg_constraint JOIN pg_class parent ON parent.oid = confrelid
            JOIN pg_class child ON child.oid = conrelid, unnest('{t,f}'::bool[]) AS is_first
-         ) AS names (property, name, other, namespace) WHERE namespace IN ",
-        own_schemas!()
+         ) AS names (property, name, other, namespace) WHERE ", is_own_schema!("namespace")
     ),
     schema: concat!(
         "SELECT object, definition FROM (
@@ -129,8 +132,7 @@ const QUERIES: Queries = Queries {
             UNION ALL SELECT 'routine ' || oid::regprocedure, md5(prosrc), pronamespace FROM pg_proc
            UNION ALL SELECT 'value ' || t.oid::regtype || '.' || enumlabel, '', typnamespace
            FROM pg_enum JOIN pg_type t ON t.oid = enumtypid
-         ) AS objects (object, definition, namespace) WHERE namespace IN ",
-        own_schemas!()
+         ) AS objects (object, definition, namespace) WHERE ", is_own_schema!("namespace")
     ),
     large_objects: Some(
         "SELECT oid, left(encode(lo_get(oid, 0, 200), 'escape'), 200) || ' ' || md5(lo_get(oid))
@@ -138,8 +140,7 @@ const QUERIES: Queries = Queries {
     ),
     defeats_undo_log: concat!(
         "SELECT FROM pg_proc WHERE prosrc ~* 'refresh\\s+materialized|\\mlo_(put|from_bytea|creat)'
-         AND pronamespace IN ",
-        own_schemas!()
+         AND ", is_own_schema!("pronamespace")
     ),
     sequences: "SELECT format('%I.%I', schemaname, sequencename), coalesce(last_value, start_value - 1)
         FROM pg_sequences WHERE increment_by = 1 AND max_value >= 2147483647",
