@@ -256,6 +256,13 @@ def work_after_later_requests():
     assert "a later write to counters" in reasons["POST /defer"]
 
 
+@scenario
+def work_always_too_late():
+    run = record("/announce", "--json", SESSIONS="cookie")
+    expect_race(run, "POST /announce")
+    assert run.report["recording"]["background_tables"] == ["counters"]
+
+
 def create_media():
     configure('files = ["media"]')
     Path("media").mkdir()

@@ -108,6 +108,13 @@ def count(name):
     sql("UPDATE counters SET value = %s WHERE name = %s", value + 1, name)
 
 
+def announce(pending):
+    while not pending.read_text():
+        time.sleep(0.02)
+    count("mails")
+    pending.unlink()
+
+
 def encode(data):
     return base64.urlsafe_b64encode(data).decode().rstrip("=")
 
@@ -316,6 +323,21 @@ class Shop(BaseHTTPRequestHandler):
             time.sleep(0.02)
         count("mails")
         Path("done").touch()
+
+    def post_announce(self):
+        """Leaves work that runs only when the other process gets a request, however long that takes."""
+        own = Path(f"pending-{os.getpid()}")
+        for other in set(Path().glob("pending-*")) - {own}:
+            other.write_text("start")
+            deadline = time.monotonic() + 1
+            while other.exists() and time.monotonic() < deadline:
+                time.sleep(0.02)
+        stock = sql("SELECT stock FROM products WHERE id = 1")
+        sql("UPDATE products SET stock = %s WHERE id = 1", stock + 1)
+        if not own.exists():
+            own.touch()
+            threading.Thread(target=announce, args=[own], daemon=True).start()
+        return 200
 
     def post_hang(self):
         threading.Event().wait()

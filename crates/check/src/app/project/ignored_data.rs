@@ -16,7 +16,9 @@ pub(crate) struct Ignored {
     names: Vec<String>,
     /// The tables that the idle workers write, as words of a statement.
     heartbeats: BTreeSet<String>,
+    /// The tables that work in the background writes: in every pair, and in the present one.
     background: BTreeSet<String>,
+    late: BTreeSet<String>,
 }
 
 impl Ignored {
@@ -24,13 +26,18 @@ impl Ignored {
         Self {
             names: names.iter().map(|it| it.trim().to_owned()).collect(),
             heartbeats,
-            background: BTreeSet::new(),
+            ..Self::default()
         }
     }
 
     /// Ignores tables that work in the background writes.
     pub(crate) fn add_background(&mut self, tables: &BTreeSet<String>) {
         self.background.extend(tables.iter().cloned());
+    }
+
+    /// Replaces the tables that only the present pair ignores.
+    pub(crate) fn set_late(&mut self, tables: &BTreeSet<String>) {
+        self.late.clone_from(tables);
     }
 
     pub(crate) fn heartbeats(&self) -> &BTreeSet<String> {
@@ -40,7 +47,7 @@ impl Ignored {
     /// Whether a table, or a kind of outside call, is ignored as a whole.
     pub(crate) fn has(&self, name: &str) -> bool {
         self.names.iter().any(|it| it.eq_ignore_ascii_case(name))
-            || [&self.heartbeats, &self.background]
+            || [&self.heartbeats, &self.background, &self.late]
                 .iter()
                 .any(|tables| tables.contains(&table::word(name)))
     }
@@ -54,6 +61,7 @@ impl Ignored {
     pub(crate) fn has_word(&self, word: &str) -> bool {
         self.heartbeats.contains(word)
             || self.background.contains(word)
+            || self.late.contains(word)
             || self.names.iter().any(|it| table::word(it) == word)
     }
 

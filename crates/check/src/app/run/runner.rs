@@ -76,6 +76,7 @@ impl<'a> Runner<'a> {
     }
 
     pub(crate) async fn reset(&mut self, cast: &Cast<'_>) -> Measured<()> {
+        self.ignored.set_late(&self.calibration.background.late_tables);
         if let Some(request) = cast.operation(Role::A).recorded() {
             self.testbed.go_to(request.checkpoint, &|table| self.ignored.has(table)).await?;
         }

@@ -24,6 +24,10 @@ pub(crate) struct Background {
     atomic: BTreeSet<Label>,
     /// Whether the last check failed for a write that a longer wait might cover.
     pub was_late: bool,
+    /// The tables that have had such a write.
+    written_late: BTreeSet<String>,
+    /// In a recording, those that have had one after the longer wait too. They are not compared.
+    pub late_tables: BTreeSet<String>,
 }
 
 impl Background {
@@ -68,6 +72,7 @@ impl Background {
     pub(crate) fn extend(&mut self, other: &Self) {
         self.lingers |= other.lingers;
         self.atomic.extend(&other.atomic);
+        self.late_tables.extend(other.late_tables.iter().cloned());
     }
 
     /// Fails if work has escaped the schedules since the last call.
@@ -75,18 +80,23 @@ impl Background {
         self.reject_consumer(testbed)?;
         let late = {
             let traffic = testbed.gate().borrow();
-            let mut log = traffic
+            let log = traffic
                 .application_idle
                 .0
                 .iter()
                 .filter(|(label, _)| !traffic.background.contains(label));
             let is_atomic = log.clone().all(|(label, _)| self.atomic.contains(label));
-            let late =
-                log.find(|(_, it)| !is_atomic && it.results > 0 && is_compared_write(it, ignored));
-            late.map(|(_, it)| it.statement.text.clone())
+            let late = log
+                .filter(|(_, it)| !is_atomic && it.results > 0 && is_compared_write(it, ignored));
+            late.map(|(_, it)| it.statement.clone()).collect::<Vec<_>>()
         };
         testbed.gate().forget_idle_statements();
-        let Some(statement) = late else { return Ok(()) };
+        let Some(statement) = late.first().map(|first| &first.text) else { return Ok(()) };
+        let tables: BTreeSet<String> = late.iter().filter_map(|it| it.target.clone()).collect();
+        if testbed.context.project.recording.is_some() && !self.written_late.is_empty() {
+            self.late_tables.extend(&tables | &self.written_late);
+        }
+        self.written_late.extend(tables);
         self.was_late = true;
         inconclusive(format!(
             "the application ran `{statement}` after its operation had ended, so the result would \

@@ -31,6 +31,8 @@ use crate::{
 
 /// How often a pair starts over, after a write came too late or the application kept state.
 const RESTARTS_MAX: usize = 2;
+/// The same in a recording, where each further start leaves out a table that was written too late.
+const RECORDED_RESTARTS_MAX: usize = 4;
 /// With `--time`, the part of it that is kept for the source lines and fixes of failures.
 const FOLLOW_UP_SHARE: u32 = 5;
 /// How many runs a pair is expected to take, before it has been measured.
@@ -180,6 +182,8 @@ impl<'a> Check<'a> {
     }
 
     async fn take_turns(&mut self, announce: Announce<'_>) -> Measured<()> {
+        let restarts_max =
+            if self.result.recording.is_some() { RECORDED_RESTARTS_MAX } else { RESTARTS_MAX };
         while self.turns.iter().len() > 0 && self.end().is_none_or(|end| Instant::now() < end) {
             self.show_status();
             let had_undo_log = self.context.copy_reason().is_none();
@@ -207,19 +211,23 @@ impl<'a> Check<'a> {
                 }
                 Ok(Turned::MustRestart) => "its serial runs keep changing".to_owned(),
                 Err(Inconclusive(reason)) if was_late => {
-                    let linger = &mut self.runners[0].calibration.timing.linger;
-                    *linger += waits::LATE_WRITE;
+                    let Calibration { timing, background, .. } = &mut self.runners[0].calibration;
+                    if background.late_tables.is_empty() {
+                        timing.linger += waits::LATE_WRITE;
+                    } else if let Some(recording) = &mut self.result.recording {
+                        recording.background_tables.extend(background.late_tables.iter().cloned());
+                    }
                     reason
                 }
                 Err(Inconclusive(reason)) => {
-                    turn.restarts = RESTARTS_MAX;
+                    turn.restarts = restarts_max;
                     reason
                 }
             };
             if let Some(pair) = turn.pair.filter(|_| was_late) {
                 self.result.pairs[pair].findings.clear();
             }
-            if turn.restarts < RESTARTS_MAX {
+            if turn.restarts < restarts_max {
                 turn.restarts += 1;
                 turn.phase = None;
                 turn.calibration = Some(self.runners[0].calibration.clone());
