@@ -163,11 +163,11 @@ fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
     let count = |schedules: &usize| counted(*schedules as u64, "schedule", "schedules");
     let (status, text) = match trial {
         Trial::Verified { schedules, errors } => {
-            let mut text = format!("{change}. With it, none of {} fails.", count(schedules));
-            if *schedules == 1 {
-                text = format!("{change}. With it, the only schedule passes.");
-            }
-            if !errors.is_empty() {
+            let result = match schedules {
+                1 => "the only schedule ends with the right data".to_owned(),
+                _ => format!("all {schedules} schedules end with the right data"),
+            };
+            let text = if !errors.is_empty() {
                 let errors =
                     errors.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
                 let duty = if matches!(candidate, Candidate::UniqueIndex { .. }) {
@@ -175,8 +175,14 @@ fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
                 } else {
                     "retry"
                 };
-                text += &format!(" The loser then gets {errors}, which your code must {duty}.");
-            }
+                format!(
+                    "{change}. With it, the loser gets {errors}, which your code must {duty}, and {result}."
+                )
+            } else if *schedules == 1 {
+                format!("{change}. With it, the only schedule passes.")
+            } else {
+                format!("{change}. With it, none of {} fails.", count(schedules))
+            };
             (FixStatus::Verified, text)
         }
         Trial::Unfinished { schedules } => (
@@ -207,9 +213,8 @@ fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
 /// operations refuse each other without concurrency.
 fn guide(verdict: Verdict, anomaly: Option<Anomaly>, is_exclusive: bool) -> Option<&'static str> {
     Some(match (verdict, anomaly) {
-        (Verdict::Deadlock, _) | (_, Some(Anomaly::MissingRetry)) => {
-            "docs/symptoms.md#deadlock-detected"
-        }
+        (Verdict::Deadlock, _) => "docs/symptoms.md#deadlock-detected",
+        (_, Some(Anomaly::MissingRetry)) => "docs/transactions.md#isolation-levels",
         (Verdict::Retry | Verdict::LostEvent, _) => "docs/symptoms.md#a-webhook-arrives-twice",
         (_, Some(Anomaly::JobBeforeCommit)) => "docs/symptoms.md#a-job-cannot-find-its-row",
         (Verdict::Error, Some(Anomaly::MissingRow)) => {
