@@ -218,12 +218,14 @@ fn schedules(check: &CheckResult<'_>) -> String {
     if check.pairs.iter().any(|it| it.failures().next().is_some()) {
         text += ". After wrong data is found, only the schedules with one pause run";
     } else if left_out > 0 {
-        let flag = if check.pairs.iter().any(|it| it.progress.is_out_of_time) {
-            "--time"
+        let advice = if check.aborted.is_some() {
+            ""
+        } else if check.pairs.iter().any(|it| it.progress.is_out_of_time) {
+            " (raise --time)"
         } else {
-            "--budget"
+            " (raise --budget)"
         };
-        text += &format!(". At least {left_out} more with two pauses were left out (raise {flag})");
+        text += &format!(". At least {left_out} more with two pauses were left out{advice}");
     }
     text
 }
