@@ -69,7 +69,7 @@ fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explan
     let StaleRead { read, write, missed } = stale;
     let [reader, writer, rival_write] = [read, write, missed].map(|step| &timeline[step].statement);
     let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
-    let table = rival_write.target.as_deref().unwrap_or("the data");
+    let table = read_table(timeline, stale).unwrap_or("the data");
     let moment = moment(timeline, stale);
     let is_aggregate = !reader.facts.aggregates.is_empty();
     let overwrites = back.kind == DependencyKind::WriteWrite
@@ -135,7 +135,11 @@ fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explan
             ),
             advice,
         )
-    } else if rival_write.is_insert() && !is_aggregate && timeline[read].reply.is_empty() {
+    } else if rival_write.is_insert()
+        && !is_aggregate
+        && timeline[read].reply.is_empty()
+        && read_table(timeline, stale).is_some()
+    {
         missing_row(conflicting, stale)
     } else if back.kind == DependencyKind::ReadWrite
         && overlap::of_writes(&timeline[missed], &timeline[back.to]) == Overlap::None
@@ -145,6 +149,18 @@ fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explan
         one_row(conflicting, stale, overwrites)
     };
     Some(explanation)
+}
+
+/// The table of the missed write, if the read names it. What a view or a routine reads is unknown.
+fn read_table<'t>(
+    timeline: &'t Timeline<'_>,
+    StaleRead { read, missed, .. }: StaleRead,
+) -> Option<&'t str> {
+    timeline[missed]
+        .statement
+        .target
+        .as_deref()
+        .filter(|table| timeline[read].statement.tables.contains(*table))
 }
 
 /// What the other actor did only after the stale read.
@@ -273,7 +289,7 @@ fn one_row(
     let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
     let reader = &timeline[read].statement;
     let moment = moment(timeline, StaleRead { read, write, missed });
-    let table = timeline[missed].statement.target.as_deref().unwrap_or("the data");
+    let table = read_table(timeline, StaleRead { read, write, missed }).unwrap_or("the data");
     let last =
         [write, back.to].into_iter().max_by_key(|step| timeline.time(*step)).unwrap_or(write);
     let is_transaction = timeline.share_transaction(read, last);
