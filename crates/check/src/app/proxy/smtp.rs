@@ -10,6 +10,7 @@ use super::{
 };
 use crate::{
     app::{
+        judge::comparison::encoding,
         run::{
             exchange::{Call, Channel},
             step::Tampering,
@@ -90,11 +91,12 @@ async fn receive(client: &mut Peer, to: &str, session: &mut Session) -> Result<S
         session.finish(Reply::error(REJECTION, None), false).await?;
         return Ok(format!("554 {REJECTION}"));
     }
-    let body = body.replace("=\n", "").trim().replace(char::is_control, " ");
+    let body = decoded(body).replace("=\n", "").trim().replace(char::is_control, " ");
     let call = Call {
         channel: Channel::Email,
         name: NAME.to_owned(),
         content: json!({ "to": to, "subject": subject, "body": body }),
+        query: String::new(),
         idempotency_key: None,
         account: None,
         response: (250, String::new()),
@@ -102,6 +104,18 @@ async fn receive(client: &mut Peer, to: &str, session: &mut Session) -> Result<S
     let (_, reply) = stub::record(session, call);
     session.finish(reply, false).await?;
     Ok("250 OK".to_owned())
+}
+
+/// A body with the content of each of its parts that is text in Base64.
+fn decoded(body: &str) -> String {
+    let is_base64 = |line: &str| {
+        !line.is_empty()
+            && line.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"+/=".contains(&byte))
+    };
+    let lines: Vec<&str> = body.lines().collect();
+    let blocks =
+        lines.chunk_by(|one, next| is_base64(one) && is_base64(next)).map(|block| block.join("\n"));
+    blocks.map(|block| encoding::decode(&block).unwrap_or(block) + "\n").collect()
 }
 
 async fn next_line(client: &mut Peer) -> Result<String, Closed> {

@@ -150,10 +150,13 @@ async fn answer(
         _ if is_form || body.is_empty() => form(&body),
         _ => Map::from_iter([("body".to_owned(), json!(encoding::text(&body)))]),
     };
-    content.extend(form(head.uri.query().unwrap_or_default().as_bytes()));
+    let query = head.uri.query().unwrap_or_default();
+    form(query.as_bytes()).into_iter().for_each(|(name, value)| add(&mut content, name, value));
     let text = format!("stub: {} {path} {}", head.method, masked(&content));
     session.hold(Some(Statement::call(&name, shorten(&text, 160)))).await?;
-    content.extend((generalized(path) != path).then(|| ("path".to_owned(), json!(path))));
+    if generalized(path) != path {
+        add(&mut content, "path".to_owned(), json!(path));
+    }
 
     // The first of those that specify the most parameters.
     let configured = replies.iter().filter(|it| it.matches(&head.method, &head.uri));
@@ -172,6 +175,7 @@ async fn answer(
         channel: Channel::Http,
         name,
         content: Value::Object(content),
+        query: query.to_owned(),
         idempotency_key: KEY_HEADERS.into_iter().find_map(header).map(str::to_owned),
         account: CREDENTIAL_HEADERS
             .into_iter()
@@ -188,6 +192,14 @@ async fn answer(
     };
     session.finish(summary, false).await?;
     Ok(response)
+}
+
+/// Adds a part of the URL to the parameters of a call, and keeps an earlier one of that name.
+fn add(parameters: &mut Map<String, Value>, name: String, value: Value) {
+    let earlier_name = format!("parameter {name}");
+    if let Some(earlier) = parameters.insert(name, value) {
+        add(parameters, earlier_name, earlier);
+    }
 }
 
 /// The parameters of a call for display. Commands inherit the user's real credentials.

@@ -62,6 +62,9 @@ pub(crate) struct Call {
     /// The same in every run, such as `POST /v1/charges/*/refunds`.
     pub name: String,
     pub content: Value,
+    /// That of its URL.
+    #[serde(default)]
+    pub query: String,
     pub idempotency_key: Option<String>,
     /// A hash of its credentials, if it has any.
     #[serde(skip)]

@@ -40,7 +40,7 @@ fn from_hexadecimal(digits: &str) -> Option<Vec<u8>> {
 }
 
 /// The content of a value, if it is wrapped in an encoding. A random token has none.
-pub(super) fn decode(value: &str) -> Option<String> {
+pub(crate) fn decode(value: &str) -> Option<String> {
     let content = |bytes: Vec<u8>, may_be_pickle: bool| {
         let is_pickle = may_be_pickle && matches!(bytes[..], [0x80, 2..=5, .., b'.']);
         match inflate(&bytes) {

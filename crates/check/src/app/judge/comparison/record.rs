@@ -135,11 +135,16 @@ pub(crate) fn of_calls(calls: &[Call], ignored: &Ignored) -> Vec<Record> {
             members.map(|(name, value)| (name.clone(), normalized(value))).collect();
         let has_rival = calls.iter().filter(|other| overwrite_each_other(call, other)).count() > 1;
         if has_rival && !ignored.has_column(&call.name, CALL_ORDER) {
-            let is_last = !calls[index + 1..].iter().any(|later| overwrite_each_other(call, later));
-            fields.insert(
-                CALL_ORDER.to_owned(),
-                Value::from(if is_last { "last" } else { "earlier" }),
-            );
+            let later: Vec<&Call> = calls[index + 1..]
+                .iter()
+                .filter(|later| overwrite_each_other(call, later))
+                .collect();
+            let place = match later[..] {
+                [] => "last",
+                _ if later.iter().any(|later| set_same_part(call, later)) => "earlier",
+                _ => "last for its part",
+            };
+            fields.insert(CALL_ORDER.to_owned(), Value::from(place));
         }
         let has_idempotency_key = call.idempotency_key.is_some();
         Record { has_idempotency_key, ..Record::new(source, &call.name, fields) }
@@ -157,6 +162,14 @@ fn overwrite_each_other(one: &Call, other: &Call) -> bool {
         is_update.then(|| (path, &call.content["path"]))
     });
     own.is_some() && own == rival
+}
+
+/// Whether two calls on one resource have the same query, and set the same members.
+fn set_same_part(one: &Call, other: &Call) -> bool {
+    let [own, rival] = [one, other].map(|call| {
+        call.content.as_object().into_iter().flat_map(Map::keys).collect::<BTreeSet<_>>()
+    });
+    one.query == other.query && own == rival
 }
 
 /// A text as a value whose leaves are texts. JSON is parsed, so that each member varies on its own.
