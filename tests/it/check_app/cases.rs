@@ -1,5 +1,5 @@
 //! Every program of `tests/check-app/cases.tsv` gets its verdict on real servers.
-//! `crates/check/tests/saved_runs.rs` compares the whole reports, from saved runs.
+//! `crates/check/tests/saved_runs/` compares the whole reports, from saved runs.
 
 use std::collections::BTreeSet;
 

@@ -7,6 +7,7 @@ pub(crate) mod evidence;
 pub(crate) mod excuse;
 pub(crate) mod gap;
 pub(crate) mod gravity;
+mod interleaving;
 pub(crate) mod observation;
 pub(crate) mod outcome;
 pub(crate) mod repeatability;

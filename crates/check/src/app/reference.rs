@@ -288,7 +288,7 @@ fn gap(gap: Gap) -> Vec<String> {
             "A value differs in every run, so a wrong one would pass. Test it with `--invariant`."
         }
         Gap::StaleWrite => {
-            "Such a value was written after a read that the other operation had made stale."
+            "The operations interleaved as they do in no serial run, and wrote a value that cannot be compared exactly, such as a hash or a short random code."
         }
         Gap::UncomparedEffect => {
             "A schedule sent other notifications, Redis messages, increments or GETs to the stub than any serial run."

@@ -11,6 +11,9 @@ use crate::engine::resp::{self, Closed};
 const QUEUED_MAX: usize = 8;
 pub(crate) const KEYS_MAX: usize = 100;
 
+/// The commands that write their second key.
+const MOVES: [&str; 4] = ["COPY", "RENAME", "RENAMENX", "SMOVE"];
+
 /// A key's database and name.
 pub(crate) type KeyId = (u8, Vec<u8>);
 
@@ -22,7 +25,7 @@ pub(crate) struct Command {
     pub text: String,
     /// The first arguments, cut as key names are.
     pub arguments: Vec<Vec<u8>>,
-    /// Its name and its first key, or those of each command in its transaction.
+    /// Its name with its first key and any destination, or those of each command in its transaction.
     pub keys: Vec<(String, Vec<u8>)>,
     /// The SHA-1 of its script, which is the same in `EVAL` and `EVALSHA`.
     pub script_hash: Option<String>,
@@ -54,7 +57,9 @@ impl Command {
             _ => None,
         };
         let key = arguments.get(if script.is_some() { 2 } else { 0 }).cloned().unwrap_or_default();
-        let keys = Vec::from_iter((name != "MULTI").then(|| (name.clone(), key)));
+        let mut keys = Vec::from_iter((name != "MULTI").then(|| (name.clone(), key)));
+        let destination = arguments.get(1).filter(|_| MOVES.contains(&name.as_str()));
+        keys.extend(destination.map(|key| (name.clone(), key.clone())));
         Some(Self {
             name,
             text: words.join(" "),

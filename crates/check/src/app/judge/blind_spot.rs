@@ -11,14 +11,19 @@ use crate::{
             comparison::pattern::{LooseCell, Uncompared},
             excuse::Excuse,
             gap::{self, Gap, Gaps},
+            interleaving,
+            outcome::Outcome,
             verdict_rules::Reference,
         },
         run::{history::Run, ids::Role, step::Step},
-        statement::{parsed::is_redis_read, reply::Reply, sql_facts::Kind, sql_tokenizer::Clauses},
+        statement::{parsed::is_redis_read, reply::Reply},
         testbed::database::table,
     },
     engine::{redis_command::KeyId, text::shorten},
 };
+
+/// A read with at most this many columns wants each of them.
+const NARROW_READ_MAX: usize = 3;
 
 /// Adds the gaps of a schedule that has passed.
 pub(crate) fn add_of_pass(
@@ -37,16 +42,7 @@ pub(crate) fn add_of_pass(
     if run.plan.pauses.is_empty() {
         return;
     }
-    let samples = || matching.iter().flat_map(|reference| &reference.samples);
-    let is_new = |key: &&KeyId| {
-        !matching.is_empty() && samples().all(|sample| !sample.keys.contains_key(*key))
-    };
-    let keys = outcome.keys.keys().filter(is_new).filter(|key| has_fixed_name(baseline, key));
-    gap::add(
-        gaps,
-        Gap::UncomparedValue,
-        keys.map(|key| format!("{}, which no serial run with these rows leaves", key_name(key))),
-    );
+    gap::add(gaps, Gap::UncomparedValue, unexpected_keys(baseline, &matching, run));
     gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run));
     // Code that has met a conflict may send and print what no serial run does.
     if excuse.is_none() {
@@ -55,6 +51,32 @@ pub(crate) fn add_of_pass(
         let unexpected = with_stack_trace(run).filter(|process| !expected.contains(process));
         gap::add(gaps, Gap::LoggedError, unexpected.map(str::to_owned));
     }
+}
+
+/// The Redis keys that exist although no serial run with these rows leaves them, or the reverse.
+fn unexpected_keys(baseline: &Baseline<'_>, matching: &[&Reference], run: &Run) -> Vec<String> {
+    let samples: Vec<&Outcome> = matching.iter().flat_map(|reference| &reference.samples).collect();
+    let Some(first) = samples.first() else { return Vec::new() };
+    let own = &run.outcome.keys;
+    // A key with a generated name is new in every run, so only their number tells.
+    let has_more =
+        !baseline.cast.has_workers && samples.iter().all(|sample| sample.keys.len() < own.len());
+    let new = own
+        .keys()
+        .filter(|key| samples.iter().all(|sample| !sample.keys.contains_key(*key)))
+        .filter_map(|key| match has_fixed_name(baseline, key) {
+            true => Some(format!("{}, which no serial run with these rows leaves", key_name(key))),
+            false => has_more.then(|| {
+                "a further Redis key, which no serial run with these rows leaves".to_owned()
+            }),
+        });
+    let lost = first.keys.keys().filter(|key| {
+        !own.contains_key(*key)
+            && samples.iter().all(|sample| sample.keys.contains_key(*key))
+            && run.adds_to(key)
+    });
+    new.chain(lost.map(|key| format!("{}, which is gone with what was added to it", key_name(key))))
+        .collect()
 }
 
 /// The kinds of process that have printed a stack trace.
@@ -130,71 +152,35 @@ fn key_name((_, key): &KeyId) -> String {
     format!("the Redis key {}", shorten(&String::from_utf8_lossy(key), 60))
 }
 
-/// The cells that an actor wrote after a stale read, and whose value could have been wrong without
-/// failing the comparison: a hash, a measured amount, or a time that was computed or marks a range.
+/// If the actors have interleaved, the cells whose value could be wrong without failing the comparison:
+/// a hash, a short random code, a measured amount, or a time that is more than the time of the write.
 fn loose_cells(matching: &[&Reference], run: &Run) -> Vec<String> {
-    let mut names = Vec::new();
-    for (read, write) in writes_after_stale_reads(run) {
-        let Clauses { assignments, .. } = &write.statement.clauses;
-        let is_written = |cell: &LooseCell| {
-            let column = cell.column.to_lowercase();
+    let reads = interleaving::reads_on_cycle(run);
+    let is_derived_time = |cell: &LooseCell<'_>| {
+        let column = cell.column.to_lowercase();
+        let sets_it = |write: &Step| {
             write.statement.target == Some(table::word(cell.table))
-                && (write.statement.is_insert()
-                    || assignments.iter().any(|it| it.column == column && !it.is_relative))
-                && (!cell.is_present_time
-                    || read.statement.clauses.has_range && !write.statement.is_insert())
+                && !write.statement.is_insert()
+                && write
+                    .statement
+                    .clauses
+                    .assignments
+                    .iter()
+                    .any(|it| it.column == column && !it.is_relative)
         };
-        let cells = matching
-            .iter()
-            .flat_map(|reference| reference.pattern.loose_cells())
-            .filter(is_written);
-        names.extend(cells.map(|cell| format!("{}.{}", cell.table, cell.column)));
-    }
-    names
-}
-
-/// Each read that another actor's commit made stale, with each later write of the reader.
-fn writes_after_stale_reads(run: &Run) -> Vec<(&Step, &Step)> {
-    let steps: Vec<&Step> = run.answered().map(|index| &run.steps[index]).collect();
-    let committed_at = |time: usize| match steps[time].transaction {
-        None => time,
-        own => steps.iter().rposition(|step| step.transaction == own).unwrap_or(time),
+        // An ORM reads every column, and sets `updated_at` whatever it has read.
+        let asks_for_it = |read: &Step| {
+            read.statement.facts.may_read(&column)
+                && matches!(&read.reply, Reply::Rows { first, .. } if first.len() <= NARROW_READ_MAX)
+        };
+        reads.iter().any(|read| {
+            (read.statement.clauses.has_range || asks_for_it(read))
+                && run.steps.iter().any(|write| write.slot == read.slot && sets_it(write))
+        })
     };
-    let is_write = |time: &usize| {
-        steps[*time].statement.kind == Kind::Write
-            && steps[*time].has_effect()
-            && !run.is_rolled_back(steps[*time])
-    };
-    let writes: Vec<(usize, usize)> =
-        (0..steps.len()).filter(is_write).map(|time| (time, committed_at(time))).collect();
-    let mut pairs = Vec::new();
-    for (read_at, read) in
-        steps.iter().enumerate().filter(|(_, step)| step.statement.facts.has_select)
-    {
-        let reads = &read.statement.footprint.reads;
-        let is_missed = |&&(time, committed_at): &&(usize, usize)| {
-            let written = &steps[time].statement.footprint.writes;
-            // The reader may also find a row by one column, and write it by another.
-            let is_rewritten = steps[read_at..].iter().any(|own| {
-                own.slot == read.slot
-                    && own.statement.may_change()
-                    && own.statement.footprint.writes.shares_key(written)
-            });
-            let overlaps = reads.shares_key(written)
-                || reads.shares_resource(written)
-                    && (read.statement.clauses.has_range
-                        || is_rewritten && !steps[time].statement.is_insert());
-            steps[time].slot != read.slot && committed_at > read_at && overlaps
-        };
-        let Some(stale_at) =
-            writes.iter().filter(is_missed).map(|(_, committed_at)| *committed_at).min()
-        else {
-            continue;
-        };
-        let own = writes.iter().filter(|(time, committed_at)| {
-            steps[*time].slot == read.slot && *time >= read_at && *committed_at > stale_at
-        });
-        pairs.extend(own.map(|(time, _)| (*read, steps[*time])));
-    }
-    pairs
+    let cells = matching.iter().flat_map(|reference| reference.pattern.loose_cells());
+    cells
+        .filter(|cell| !reads.is_empty() && (!cell.is_present_time || is_derived_time(cell)))
+        .map(|cell| format!("{}.{}", cell.table, cell.column))
+        .collect()
 }

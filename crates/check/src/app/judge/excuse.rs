@@ -79,8 +79,10 @@ impl Excuse {
         };
         let serial: Vec<&Reference> = matching.iter().filter(is_serial).copied().collect();
         // A key with a generated name is missing from every other run.
-        let is_used =
-            |key: &&KeyId| run.steps.iter().any(|step| step.written_keys().any(|own| own == **key));
+        let is_used = |key: &&KeyId| {
+            run.steps.iter().any(|step| step.written_keys().any(|own| own == **key))
+                && !run.adds_to(key)
+        };
         let has_its_keys = |reference: &&Reference| {
             reference.samples[0]
                 .keys

@@ -38,7 +38,7 @@ pub(crate) enum Gap {
     /// The idle application repeats a statement on a table that operations write.
     BackgroundStatement,
     UncomparedValue,
-    /// A value that differs in every run was written after a stale read.
+    /// The actors interleaved, and wrote a value that differs in every run.
     StaleWrite,
     /// A schedule sent other messages, increments or outside lookups than any serial run.
     UncomparedEffect,
@@ -105,6 +105,12 @@ pub(crate) fn add_of_run(gaps: &mut Gaps, run: &Run) {
         run.state.delay_queues.iter().cloned().chain(tables_with_delayed_jobs(run)),
     );
     add(gaps, Gap::UncomparedValue, unread_keys(run));
+    let sets_sequence = run.steps.iter().any(|step| step.statement.facts.sets_sequence);
+    add(
+        gaps,
+        Gap::UncomparedValue,
+        sets_sequence.then(|| "the sequence that `setval` moves".to_owned()),
+    );
     add(gaps, Gap::KeyInUse, calls_with_shared_key(run));
     for (role, ending) in &run.endings {
         let last = run.exchanges_of(*role).next_back();

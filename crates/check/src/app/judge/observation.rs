@@ -24,7 +24,7 @@ use crate::{
             step::Step,
         },
         statement::{
-            parsed::{PLAIN_SETS, is_redis_read},
+            parsed::{MESSAGE_COMMANDS, PLAIN_SETS, is_redis_read, is_redis_update},
             reply::{Conflict, Reply},
             sql_facts::Kind,
         },
@@ -34,11 +34,6 @@ use crate::{
 
 /// The signals by which a program crashes: ILL, TRAP, ABRT, BUS, FPE and SEGV. A shell adds 128.
 const CRASH_SIGNALS: [i32; 6] = [4, 5, 6, 7, 8, 11];
-/// Redis commands whose effect adds up, or that only another program receives.
-const MESSAGE_COMMANDS: [&str; 12] = [
-    "APPEND", "DECR", "DECRBY", "HINCRBY", "INCR", "INCRBY", "LPUSH", "PUBLISH", "RPUSH",
-    "SPUBLISH", "XADD", "ZINCRBY",
-];
 
 /// Derives the outcome of a run from what it recorded.
 pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
@@ -105,10 +100,11 @@ fn message(run: &Run, step: &Step) -> Option<Record> {
                 }
             };
             let (name, _) = statement.commands.iter().find(|(name, _)| is_message(name))?;
-            // The arguments of a script or a transaction are mostly tokens.
-            let is_plain = statement.commands.len() == 1 && !statement.is_script();
-            let name = if statement.is_script() { "a Redis script" } else { name };
-            (name.to_owned(), if is_plain { &statement.clauses.values } else { &[] })
+            // The arguments of a script are mostly tokens.
+            match statement.is_script() {
+                true => ("a Redis script".to_owned(), &[]),
+                false => (name.clone(), &statement.clauses.values),
+            }
         }
         _ if run.is_rolled_back(step) => return None,
         _ if statement.facts.notifies => ("NOTIFY".to_owned(), &statement.clauses.values),
@@ -166,6 +162,7 @@ pub(crate) fn cache_keys(run: &Run) -> BTreeSet<KeyId> {
             if is_redis_read(name) {
                 read.insert((step.slot, key));
             } else if PLAIN_SETS.contains(&name.as_str())
+                || step.slot.is_operation() && is_redis_update(name)
                 || step.statement.is_redis_claim()
                 || read.contains(&(step.slot, key.clone()))
             {

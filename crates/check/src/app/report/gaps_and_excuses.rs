@@ -81,7 +81,7 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
         ),
         Gap::UncomparedValue => format!("Locklab could not compare {subjects}"),
         Gap::StaleWrite => {
-            format!("a write after a stale read could not be compared ({subjects})")
+            format!("the operations interleaved, and a wrong value in {subjects} would not show")
         }
         Gap::UncomparedEffect => format!(
             "a schedule differs from every serial run in {subjects}, whose effect is not compared"

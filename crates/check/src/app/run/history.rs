@@ -23,8 +23,12 @@ use crate::{
             step::{Step, StepIndex, Tampering},
         },
         statement::{
-            catalog::Catalog, dialect::Dialect, footprint::Footprint, parsed::Label,
-            reply::Conflict, sql_facts::Kind,
+            catalog::Catalog,
+            dialect::Dialect,
+            footprint::Footprint,
+            parsed::{Label, MESSAGE_COMMANDS},
+            reply::Conflict,
+            sql_facts::Kind,
         },
         testbed::database::table::{self, Change},
     },
@@ -202,6 +206,15 @@ impl Run {
             .changes
             .iter()
             .any(|change| step.statement.target == Some(table::word(&change.table.name)))
+    }
+
+    /// Whether an operation has appended to a Redis key, or incremented it. Such a key is no cache.
+    pub(crate) fn adds_to(&self, (database, key): &KeyId) -> bool {
+        let steps =
+            self.steps.iter().filter(|step| step.slot.is_operation() && step.database == *database);
+        steps
+            .flat_map(|step| &step.statement.commands)
+            .any(|(name, own)| own == key && MESSAGE_COMMANDS.contains(&name.as_str()))
     }
 
     pub(crate) fn has_stalled(&self) -> bool {

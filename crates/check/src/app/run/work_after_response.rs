@@ -9,7 +9,10 @@ use crate::{
         project::ignored_data::Ignored,
         proxy::idle_log::IdleStatement,
         run::history::Run,
-        statement::{parsed::Label, sql_facts::Kind},
+        statement::{
+            parsed::{Label, is_redis_update},
+            sql_facts::Kind,
+        },
         testbed::servers::Testbed,
         waits,
     },
@@ -57,7 +60,14 @@ impl Background {
             if let [(label, _)] = late[..] {
                 self.atomic.insert(*label);
             }
-            let writes = late.iter().filter(|(_, it)| is_compared_write(it, ignored));
+            let sets_key = |idle: &IdleStatement| {
+                idle.statement
+                    .commands
+                    .iter()
+                    .any(|(name, _)| is_redis_update(name) || name == "DEL")
+            };
+            let writes =
+                late.iter().filter(|(_, it)| is_compared_write(it, ignored) || sets_key(it));
             let delays = writes.flat_map(|(_, it)| &it.sent_at).filter_map(|(slot, at)| {
                 Some(at.saturating_duration_since(run.endings.get(&slot.role())?.at?))
             });

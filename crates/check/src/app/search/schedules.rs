@@ -33,10 +33,13 @@ use crate::{
             findings::{Finding, PairResult, Progress},
             serial_runs::{self, sample},
         },
-        statement::{parsed::Label, sql_facts::Kind},
+        statement::{
+            parsed::{Label, is_redis_update},
+            sql_facts::Kind,
+        },
         waits,
     },
-    engine::inconclusive::Measured,
+    engine::{inconclusive::Measured, redis_command::KeyId},
 };
 
 /// How often a replayed schedule must pass: usually, and if the order of statements varies.
@@ -444,13 +447,29 @@ fn steady_labels(serial: &[Run]) -> BTreeSet<Label> {
     &labels(&serial[0]) & &labels(&serial[1])
 }
 
-/// The steps of a run. A worker's occasional Redis commands are its library's, and get no pause.
+/// The steps of a run. A worker's occasional Redis commands are its library's, and get no pause,
+/// unless they set a key that an operation uses.
 fn pausable(run: &Run, serial: &[Run]) -> Vec<TracedStep> {
     let steady = steady_labels(serial);
+    let shared: BTreeSet<KeyId> = serial
+        .iter()
+        .flat_map(|run| &run.steps)
+        .filter(|step| step.slot.is_operation())
+        .flat_map(|step| {
+            step.statement.commands.iter().map(|(_, key)| (step.database, key.clone()))
+        })
+        .collect();
+    let sets_shared_key = |step: &Step| {
+        step.statement.commands.iter().any(|(name, key)| {
+            (is_redis_update(name) || name == "DEL")
+                && shared.contains(&(step.database, key.clone()))
+        })
+    };
     let step = |(traced, step): (&TracedStep, &Step)| {
         let is_occasional = traced.id.actor == Role::Worker
             && step.statement.kind == Kind::Redis
-            && !steady.contains(&traced.id.label);
+            && !steady.contains(&traced.id.label)
+            && !sets_shared_key(step);
         TracedStep { is_uncontended: traced.is_uncontended || is_occasional, ..traced.clone() }
     };
     run.performed().map(step).collect()

@@ -27,6 +27,12 @@ pub(crate) const PLAIN_SETS: [&str; 11] = [
     "ZADD",
 ];
 
+/// Redis commands whose effect adds up, or that only another program receives.
+pub(crate) const MESSAGE_COMMANDS: [&str; 12] = [
+    "APPEND", "DECR", "DECRBY", "HINCRBY", "INCR", "INCRBY", "LPUSH", "PUBLISH", "RPUSH",
+    "SPUBLISH", "XADD", "ZINCRBY",
+];
+
 /// Redis commands that do not write.
 const REDIS_READS: &str = "BITCOUNT DBSIZE EXISTS GET GETBIT GETEX GETRANGE HEXISTS HGET HGETALL \
     HKEYS HLEN HMGET HSCAN HVALS KEYS LINDEX LLEN LPOS LRANGE MGET PFCOUNT PTTL SCAN SCARD \
@@ -374,6 +380,17 @@ impl Statement {
 
 pub(crate) fn is_redis_read(name: &str) -> bool {
     REDIS_READS.split(' ').any(|it| it == name)
+}
+
+/// Whether a Redis command decides what its key holds. Those that add to a key, take a job from it,
+/// or only change its lifetime do not, and what a script does is unknown.
+pub(crate) fn is_redis_update(name: &str) -> bool {
+    !(is_redis_read(name)
+        || MESSAGE_COMMANDS.contains(&name)
+        || redis_command::is_script(name)
+        || name.starts_with('X')
+        || ["DEL", "LTRIM", "PERSIST", "UNLINK"].contains(&name)
+        || ["EXPIRE", "POP", "LMOVE", "SUBSCRIBE"].iter().any(|part| name.contains(part)))
 }
 
 /// FNV-1a. It must never change, because `--replay` values contain it.

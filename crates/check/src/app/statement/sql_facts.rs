@@ -125,6 +125,8 @@ pub(crate) struct SqlFacts {
     pub if_locked: IfLocked,
     /// Whether it sends a PostgreSQL notification.
     pub notifies: bool,
+    /// Whether it moves a sequence, with `setval`.
+    pub sets_sequence: bool,
     /// Whether it asks MySQL how many rows the previous statement changed.
     pub reads_row_count: bool,
     pub is_rollback: bool,
@@ -178,6 +180,7 @@ impl SqlFacts {
             is_shared_lock: is_shared_row || function.is_some_and(|name| name.ends_with("_shared")),
             if_locked,
             notifies: begins(&["notify"]) || words().any(is_notify_function),
+            sets_sequence: words().any(|word| word.is_call && word.name == "setval"),
             reads_row_count: has("row_count"),
             is_rollback: begins(&["rollback", "abort"]),
             has_savepoint: begins(&["rollback"]) && has("to"),

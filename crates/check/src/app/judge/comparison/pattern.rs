@@ -83,6 +83,7 @@ impl Uncompared {
 
 /// A cell that matches more than one value, and is not tied to any other cell.
 pub(crate) struct LooseCell<'a> {
+    /// The table, or the kind of call.
     pub table: &'a str,
     pub column: &'a str,
     /// Whether it is the time of the run, and not one that was computed.
@@ -175,13 +176,15 @@ impl Pattern {
     }
 
     pub(crate) fn loose_cells(&self) -> impl Iterator<Item = LooseCell<'_>> {
-        let cells = self.cells().filter(|(record, column, shape)| {
-            !record.key.contains(column) && shape.is_loose(&self.variables)
-        });
-        cells.map(|(record, column, shape)| LooseCell {
-            table: &record.name,
-            column,
-            is_present_time: shape.is_present_time(),
+        let effects = self.items.iter().filter(|item| item.sample.source != Source::Reply);
+        let cells = effects
+            .flat_map(|item| item.columns().map(|(name, shape)| (&item.sample, name, shape)));
+        cells.filter_map(|(record, column, shape)| {
+            // A key that looks like a time is not renamed, so what refers to it is not checked.
+            let is_key = record.key.contains(column);
+            let is_loose = if is_key { shape.has_time() } else { shape.is_loose(&self.variables) };
+            let is_present_time = !is_key && shape.is_present_time();
+            is_loose.then_some(LooseCell { table: &record.name, column, is_present_time })
         })
     }
 

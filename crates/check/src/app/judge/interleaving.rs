@@ -1,0 +1,111 @@
+//! Finds the reads whose results no serial order of a run's steps would give.
+//!
+//! Whatever an actor computes from such a read may be wrong, and only an exact comparison proves that
+//! it is not. In doubt, two steps conflict.
+
+use std::collections::BTreeSet;
+
+use crate::app::{
+    run::{history::Run, ids::Slot, step::Step},
+    statement::{parsed::Statement, sql_facts::Kind},
+};
+
+/// A step that reads or writes data, with the time at which it did.
+struct Access<'a> {
+    step: &'a Step,
+    /// For a write, that of its commit.
+    time: usize,
+    is_write: bool,
+}
+
+/// The reads on a cycle of conflicts between the actors.
+pub(super) fn reads_on_cycle(run: &Run) -> Vec<&Step> {
+    let accesses = accesses(run);
+    // Each edge leads from the actor that came first to the other one, with its read if it has one.
+    let mut edges: Vec<(Slot, Slot, Option<&Step>)> = Vec::new();
+    for write in accesses.iter().filter(|access| access.is_write) {
+        let rivals = accesses.iter().filter(|other| other.step.slot != write.step.slot);
+        for other in rivals.filter(|other| conflicts(write.step, other)) {
+            let [from, to] = if write.time < other.time { [write, other] } else { [other, write] };
+            edges.push((from.step.slot, to.step.slot, (!other.is_write).then_some(other.step)));
+        }
+    }
+    let mut paths: BTreeSet<(Slot, Slot)> =
+        edges.iter().map(|(from, to, _)| (*from, *to)).collect();
+    for via in Slot::ALL {
+        let targets = || paths.iter().filter(|(from, _)| *from == via);
+        let sources = paths.iter().filter(|(_, to)| *to == via);
+        let longer: Vec<_> =
+            sources.flat_map(|(from, _)| targets().map(|(_, to)| (*from, *to))).collect();
+        paths.extend(longer);
+    }
+    edges
+        .into_iter()
+        .filter(|(from, to, _)| paths.contains(&(*to, *from)))
+        .filter_map(|(.., read)| read)
+        .collect()
+}
+
+fn accesses(run: &Run) -> Vec<Access<'_>> {
+    // A worker's library keeps its books in Redis, at its own pace.
+    let is_bookkeeping =
+        |step: &Step| step.is_poll || step.slot.is_worker() && step.statement.kind == Kind::Redis;
+    let steps: Vec<&Step> = run
+        .answered()
+        .map(|index| &run.steps[index])
+        .filter(|step| !is_bookkeeping(step))
+        .collect();
+    let mut accesses = Vec::new();
+    for (time, &step) in steps.iter().enumerate() {
+        let statement = &step.statement;
+        let is_sibling =
+            |other: &&Step| step.transaction.is_some() && other.transaction == step.transaction;
+        // A write that finds nothing to do tells its client so, as a read does.
+        let is_read = statement.kind == Kind::Read
+            || statement.facts.has_select && statement.facts.lock.is_none()
+            || statement.kind == Kind::Redis && !statement.may_change()
+            || step.is_void_write() && statement.is_insert();
+        if is_read {
+            accesses.push(Access { step, time, is_write: false });
+        }
+        // Redis answers 0 to the removal of what is not there, but the order still matters.
+        if (step.has_effect() || statement.may_delete_key())
+            && statement.kind != Kind::Call
+            && !run.is_rolled_back(step)
+        {
+            let time = steps.iter().rposition(is_sibling).unwrap_or(time);
+            accesses.push(Access { step, time, is_write: true });
+        }
+    }
+    accesses
+}
+
+fn conflicts(write: &Step, other: &Access<'_>) -> bool {
+    let [own, rival] = [write, other.step].map(|step| &step.statement);
+    let written = &own.footprint.writes;
+    let used = if rival.footprint.writes.is_empty() {
+        &rival.footprint.reads
+    } else {
+        &rival.footprint.writes
+    };
+    if [own, rival].iter().any(|statement| statement.kind == Kind::Redis) {
+        let lists_keys = rival.commands.iter().any(|(name, _)| name == "KEYS" || name == "SCAN");
+        return written.shares_key(used) || lists_keys && own.kind == Kind::Redis;
+    }
+    let only_add = other.is_write
+        && [own, rival].iter().all(|it| it.is_insert() && it.clauses.assignments.is_empty());
+    !only_add
+        && (own.footprint.is_unknown
+            || rival.footprint.is_unknown
+            || written.shares_key(used)
+            || written.shares_resource(used) && !selects_alike(own, rival))
+}
+
+/// Whether different values prove that two statements use different rows.
+fn selects_alike(write: &Statement, other: &Statement) -> bool {
+    let [own, rival] = [write, other].map(|statement| &statement.clauses);
+    !rival.has_range
+        && (write.is_insert()
+            || other.is_insert()
+            || own.equalities.iter().any(|column| rival.equalities.contains(column)))
+}
