@@ -76,6 +76,15 @@ def withdraw_and_log(db):
     db.execute("INSERT INTO outbox DEFAULT VALUES")
 
 
+def renewed_session(db):
+    """Correct, but renews its session from the fourth run on, as if that had grown old."""
+    with open(os.environ["REQUEST_LOG"]) as log:
+        is_old = len(log.readlines()) > 6
+    if is_old:
+        db.execute("UPDATE sessions SET agent = 'renewed' WHERE id = 1")
+    transfer(db)
+
+
 def view_and_more(db):
     """The variable GROWN names a race that the code gains."""
     view(db)

@@ -40,7 +40,7 @@ async fn three_runs_precede_the_first_schedule_and_three_confirm_a_finding() {
     assert_eq!((&report["result"], runs.len()), (&"pass".into(), 3 + 1), "{report:#}");
 
     // An accepted finding is confirmed like any other, but not diagnosed.
-        for path in ["/withdraw", "/withdraw_and_log"] {
+    for path in ["/withdraw", "/withdraw_and_log"] {
         let (report, runs) = check(&[path.to_owned()], "--budget 1 --accept").await;
         assert_eq!(list(&report, "accepted").len(), 1, "{report:#}");
         assert!((3 + 1 + 1..=3 + 1 + 3).contains(&runs.len()), "{runs:?}");
@@ -63,6 +63,13 @@ async fn no_pair_gets_a_third_schedule_before_every_pair_has_had_two() {
     assert!(report["pairs"][0]["two_pauses"]["run"].as_u64() > Some(0), "{report:#}");
     let before_mixed_pair = runs.iter().take_while(|run| run[0] == run[1]).count();
     assert_eq!(before_mixed_pair, 2 * (3 + 2), "{runs:?}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_change_after_the_serial_runs_is_no_race() {
+    let (report, _) = check(&["/renewed_session".to_owned()], "--budget 2").await;
+    assert_eq!(report["result"], "pass", "{report:#}");
 }
 
 #[tokio::test]

@@ -115,6 +115,14 @@ impl<'a> Baseline<'a> {
         self.sends_no_time && !self.stores_time()
     }
 
+    /// Whether a serial order has run again after this run.
+    pub(crate) fn has_run_since(&self, plan: &Plan, run: &Run) -> bool {
+        let references = self.judge.references.iter().filter(|reference| reference.plan == *plan);
+        references
+            .flat_map(|reference| &reference.samples)
+            .any(|sample| sample.clock.start > run.outcome.clock.start)
+    }
+
     fn stores_time(&self) -> bool {
         self.judge.references.iter().any(|reference| reference.pattern.has_time())
     }

@@ -78,6 +78,9 @@ pub(super) async fn investigate(
         let is_enclosed = !baseline.is_clock_free();
         if is_enclosed {
             enclose(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
+        } else if !baseline.has_run_since(&suspect.nearest, run) {
+            // A time in the seed may have passed, such as the one at which a session is renewed.
+            sample(runner, baseline, &suspect.nearest, Pace::Usual).await?;
         }
         if let Some(harm) = worst(baseline).filter(|_| is_deterministic(baseline)) {
             let left = DETERMINISTIC_RUNS.saturating_sub(runner.runs - earlier_runs);
