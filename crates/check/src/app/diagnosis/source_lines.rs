@@ -33,6 +33,9 @@ use crate::{
 /// Where Rails, Laravel and Symfony log.
 const LOG_FILES: [&str; 3] = ["log/*.log", "storage/logs/*.log", "var/log/*.log"];
 const LOG_MAX: u64 = 1 << 20;
+/// A database layer gives different statements this many frames in common, this many folders deep.
+const LAYER_MIN: usize = 3;
+
 /// The frames that are not infrastructure, the innermost first, for each step that was probed.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct SourceLines {
@@ -113,6 +116,7 @@ impl SourceLines {
         let shared = others
             .map(|other| trace.iter().zip(other).take_while(|(own, other)| own == other).count());
         let skipped = shared.max().filter(|count| *count < trace.len()).unwrap_or_default();
+        let skipped = past_layer(trace, skipped);
         let line = &trace[skipped];
         let mut callers = trace[skipped + 1..].iter().filter(|caller| !caller.is_package);
         let names_table = |line: &SourceLine| self.naming_table.contains(&(id.label, line.clone()));
@@ -121,6 +125,14 @@ impl SourceLines {
             .filter(|caller| line.is_package || names_table(caller) && !names_table(line));
         [line].into_iter().chain(caller).cloned().collect()
     }
+}
+
+/// The first frame after the `shared` ones that is outside the project's own database layer.
+fn past_layer(trace: &[SourceLine], shared: usize) -> usize {
+    let folder = |index: usize| Path::new(&trace[index].file).parent();
+    let layer = (shared >= LAYER_MIN).then(|| folder(shared - 1)).flatten();
+    let layer = layer.filter(|layer| layer.components().count() >= LAYER_MIN);
+    (shared..trace.len()).find(|index| layer.is_none() || folder(*index) != layer).unwrap_or(shared)
 }
 
 /// A model's name may lack the table's prefix and its plural.
@@ -166,7 +178,7 @@ mod tests {
             file: (*file).to_owned(),
             line: *line,
             function: None,
-            is_package: file.contains('/'),
+            is_package: file.starts_with("oscar/"),
         };
         let traces =
             traces.iter().map(|(id, lines)| (*id, lines.iter().map(line).collect())).collect();
@@ -185,6 +197,15 @@ mod tests {
         ]);
         let shown = [id(Role::A, 1), id(Role::A, 2), id(Role::B, 1)].map(|id| shown(&sources, id));
         assert_eq!(shown, [&["shop.py:10"][..], &["shop.py:12"], &[]]);
+    }
+
+    #[test]
+    fn a_database_layer_of_the_project_is_skipped() {
+        let layer = "includes/libs/rdbms/Database.php";
+        let through =
+            |line| [(layer, 1), (layer, 2), (layer, 3), (layer, line), ("app/Block.php", line)];
+        let sources = sources(&[(id(Role::A, 1), &through(10)), (id(Role::A, 2), &through(20))]);
+        assert_eq!(shown(&sources, id(Role::A, 2)), ["app/Block.php:20"]);
     }
 
     #[test]

@@ -147,9 +147,15 @@ fn python_frame(line: &str) -> Option<Frame> {
     })
 }
 
+/// A tagged logger begins every line with its tags, such as the id of the request in brackets.
+fn without_tags(line: &str) -> &str {
+    let rest = line.strip_prefix('[').and_then(|tagged| tagged.split_once("] "));
+    rest.map_or(line, |(_, rest)| without_tags(rest.trim_start()))
+}
+
 fn frame(line: &str) -> Option<Frame> {
     // Rails logs the caller of every statement after an arrow, which is no part of a trace.
-    let line = Some(line.trim()).filter(|line| !line.contains('↳'))?;
+    let line = Some(line.trim()).filter(|line| !line.contains('↳')).map(without_tags)?;
     let at = |location: &str, function: Option<&str>| {
         let (file, number) = location.rsplit_once(':')?;
         let file = file.strip_prefix("file://").map_or_else(
@@ -239,6 +245,8 @@ mod tests {
     fn the_prefix_of_a_logger_is_no_part_of_a_path() {
         let log = "MARK\n2026-01-01T00:00:00Z pid=1 WARN: /app/job.rb:13:in `exec'\n";
         assert_eq!(traces(log, "MARK")[0][0].file, "/app/job.rb");
+        let log = "[4f-1c] [api] MARK\n[4f-1c] [api]   \n[4f-1c] [api] app/user.rb:9:in `save'\n";
+        assert_eq!(traces(log, "MARK")[0][0].file, "app/user.rb");
         let log = "MARK\nrack (2.2.6) lib/rack.rb:5:in `call'\n";
         assert_eq!(traces(log, "MARK")[0][0].file, "/gems/rack/lib/rack.rb");
     }
