@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use hyper::Method;
 use percent_encoding::percent_decode;
 
 use crate::{
@@ -64,10 +65,47 @@ impl Routes {
         };
         let segments =
             request.uri.path().split('/').map(|segment| if is_id(segment) { "*" } else { segment });
-        shorten(&format!("{} {}", request.method, segments.collect::<Vec<_>>().join("/")), 150)
+        let path = segments.collect::<Vec<_>>().join("/");
+        let body = &request.body[..request.body.len().min(BODY_MAX)];
+        let method = word_of(body, "_method").filter(|_| request.method == Method::POST);
+        let method =
+            method.map_or_else(|| request.method.to_string(), |method| method.to_uppercase());
+        let action = word_of(request.uri.query().unwrap_or_default().as_bytes(), "action");
+        let query = action.map(|action| format!("?action={action}")).unwrap_or_default();
+        shorten(&format!("{method} {path}{query}"), 150)
     }
+}
+
+/// The value of a field of a form, if it is a plain word. Rails and Laravel send a form's real method
+/// that way, and PHP applications often the name of the page.
+fn word_of(form: &[u8], name: &str) -> Option<String> {
+    let (_, value) = form_urlencoded::parse(form).find(|(field, _)| field == name)?;
+    (!value.is_empty() && value.chars().all(is_key_character)).then(|| value.into_owned())
 }
 
 fn is_key_character(character: char) -> bool {
     character.is_ascii_alphabetic() || "-_".contains(character)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_route_has_the_real_method_and_the_action() {
+        for (uri, body, route) in [
+            ("/issues/7?page=2", "title=a", "POST /issues/*"),
+            ("/issues/7", "_method=delete&token=1", "DELETE /issues/*"),
+            ("/index.php?title=Apple&action=submit", "", "POST /index.php?action=submit"),
+            ("/index.php?action=4f2,1", "_method=", "POST /index.php"),
+        ] {
+            let request = RecordedRequest {
+                method: Method::POST,
+                uri: uri.parse().unwrap(),
+                body: body.into(),
+                ..RecordedRequest::default()
+            };
+            assert_eq!(Routes::default().of(&request, &[]), route);
+        }
+    }
 }
