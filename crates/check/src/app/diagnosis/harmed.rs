@@ -72,6 +72,14 @@ pub(super) fn damaging_writes(timeline: &Timeline<'_>, difference: &Difference) 
         return candidates.filter(|step| slots.insert(timeline[*step].slot)).collect();
     }
     let has_key = |step: &StepIndex| {
+        if let (Source::Call, DifferenceKind::Changed { cells }) =
+            (difference.source, &difference.kind)
+        {
+            let text = &timeline[*step].statement.text;
+            return cells
+                .iter()
+                .any(|cell| text.contains(&format!("{}={}", cell.column, cell.value)));
+        }
         difference
             .row
             .iter()

@@ -267,6 +267,14 @@ impl Matcher<'_> {
             texts[1] += &expected;
         }
         match texts {
+            _ if !is_aligned && samples.len() == shapes.len() => {
+                // Generated values before the first mismatch are no difference.
+                let fits = |index: &usize| {
+                    lenient.matches_tokens(&shapes[*index..=*index], &own[*index..=*index])
+                };
+                let same = (0..own.len().min(shapes.len())).take_while(fits).count();
+                [own.concat(), own[..same].concat() + &samples[same..].concat()]
+            }
             _ if !is_aligned => [actual, sample],
             [actual, expected] if actual == expected => [actual, "a value of its own".to_owned()],
             texts => texts,
