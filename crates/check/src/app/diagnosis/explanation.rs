@@ -77,6 +77,8 @@ pub(crate) enum FixResult {
     Untried,
     /// The trial has not ended yet.
     Pending,
+    /// The check ended before the trial did.
+    Abandoned,
     /// The last candidate that was tried.
     Tried(Candidate, Trial),
 }

@@ -26,6 +26,8 @@ const SELECTED_MAX: usize = 300;
 const BODIES_MAX: usize = 256 << 20;
 /// The most requests that a report names as left out.
 const LEFT_OUT_MAX: usize = 200;
+/// From this many requests that write only one table, the user is told how to leave them out.
+const DOMINANT_MIN: usize = 10;
 
 /// A request that has been relayed.
 pub(crate) struct Observed {
@@ -236,6 +238,23 @@ impl Selection {
     /// The pairs of selected requests that share a row, as indexes in the order of the recording.
     pub(crate) fn pairs(&self) -> Vec<[usize; 2]> {
         row_use::pairs(&self.selected.iter().map(|selected| &selected.row_use).collect::<Vec<_>>())
+    }
+
+    /// The table that many of the selected requests write and nothing else, with their number.
+    pub(crate) fn dominant_table(&self) -> Option<(&String, usize)> {
+        let mut counts: BTreeMap<&String, usize> = BTreeMap::new();
+        for tables in self
+            .selected
+            .iter()
+            .map(|selected| &selected.tables.all)
+            .filter(|tables| tables.len() == 1)
+        {
+            tables.iter().for_each(|table| *counts.entry(table).or_default() += 1);
+        }
+        counts
+            .into_iter()
+            .max_by_key(|(_, count)| *count)
+            .filter(|(_, count)| *count >= DOMINANT_MIN)
     }
 
     /// The routes of the requests that changed something.

@@ -112,7 +112,10 @@ pub(super) fn is_notable(finding: &Finding) -> bool {
 fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
     let advice = &explanation.advice;
     let FixResult::Tried(candidate, trial) = &finding.follow_up.fix else {
-        return Fix { status: FixStatus::Likely, tried: None, text: advice.clone() };
+        let is_abandoned = finding.follow_up.fix == FixResult::Abandoned;
+        let note =
+            if is_abandoned { " The check ended before Locklab had tried a fix." } else { "" };
+        return Fix { status: FixStatus::Likely, tried: None, text: format!("{advice}{note}") };
     };
     let (tried, change) = match candidate {
         Candidate::ForUpdate(label) => {

@@ -73,14 +73,23 @@ impl Content {
     /// What was recorded, checked, merged and left out, each with its heading.
     pub(super) fn recording_lines(&self) -> Vec<(&'static str, String)> {
         let Some(recording) = &self.recording else { return Vec::new() };
+        let has_no_schedule = |name: &&String| {
+            let mut own = self
+                .pairs
+                .iter()
+                .filter(|pair| pair.operations.iter().flatten().all(|own| own == *name));
+            own.any(|pair| pair.result == Conclusion::Inconclusive && pair.single_pauses.run == 0)
+        };
+        let unreached = recording.checked.iter().filter(has_no_schedule).count();
         let mut counts = format!(
             "{}, of which {} changed something. {} checked",
             counted(recording.requests as u64, "request", "requests"),
             recording.writing,
-            recording.checked.len()
+            recording.checked.len() - unreached
         );
         let left_out = recording.left_out.iter().map(|left_out| left_out.count).sum();
         for (count, text) in [
+            (unreached, "without a schedule"),
             (recording.merged, "merged with one of the same route and statements"),
             (recording.filtered, "not selected by --only"),
             (left_out, "left out"),

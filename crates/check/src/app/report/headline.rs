@@ -24,6 +24,9 @@ use crate::app::{
 };
 use locklab_report::counted;
 
+/// The most reasons for an inconclusive result that are given, and the most pairs named for each.
+const DOUBTS_MAX: usize = 6;
+
 pub(super) fn content(check: &CheckResult<'_>) -> Content {
     let findings: Vec<FindingContent> =
         check.causes().iter().map(|cause| merged(check, cause)).collect();
@@ -47,16 +50,10 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     pairs.extend(independent.map(|cast| {
         without_runs(cast, Conclusion::Skipped, "neither writes what the other one uses")
     }));
-    let doubtful = pairs.iter().find(|it| it.result == Conclusion::Inconclusive);
-    let doubt = doubtful.and_then(|it| {
-        Some(if pairs.len() > 1 {
-            format!("{}: {}", it.name(), it.reason.as_ref()?)
-        } else {
-            it.reason.clone()?
-        })
-    });
     let failure = check.recording.as_ref().and_then(|recording| recording.failure.clone());
-    let reason = check.aborted.clone().or(failure).or(doubt);
+    let doubts =
+        failure.into_iter().chain(doubts(&pairs)).reduce(|one, next| format!("{one}\n{next}"));
+    let reason = check.aborted.clone().or(doubts);
     let failure = findings.first().filter(|it| it.severity == Severity::Failure);
     let passing =
         check.pairs.iter().filter(|pair| pair.skip.is_none() && pair.failures().next().is_none());
@@ -84,6 +81,27 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         caveats,
         facts: scope::facts(check),
     }
+}
+
+/// Each reason why pairs are inconclusive, after their names.
+fn doubts(pairs: &[PairContent]) -> Vec<String> {
+    let mut groups: Vec<(&String, Vec<String>)> = Vec::new();
+    for pair in pairs.iter().filter(|pair| pair.result == Conclusion::Inconclusive) {
+        let Some(reason) = &pair.reason else { continue };
+        match groups.iter_mut().find(|(known, _)| *known == reason) {
+            Some((_, names)) => names.push(pair.name()),
+            None => groups.push((reason, vec![pair.name()])),
+        }
+    }
+    let describe = |(reason, mut names): (&String, Vec<String>)| {
+        if pairs.len() == 1 {
+            return reason.clone();
+        }
+        let others = names.split_off(names.len().min(DOUBTS_MAX)).len();
+        names.extend((others > 0).then(|| format!("and {others} more")));
+        format!("{}: {reason}", names.join("; "))
+    };
+    groups.into_iter().take(DOUBTS_MAX).map(describe).collect()
 }
 
 /// The first finding of a cause, with what the others add.

@@ -91,6 +91,6 @@ impl Check<'_> {
         let findings = self.result.pairs.iter_mut().flat_map(|pair| &mut pair.findings);
         findings
             .filter(|finding| finding.follow_up.fix == FixResult::Pending)
-            .for_each(|finding| finding.follow_up.fix = FixResult::Untried);
+            .for_each(|finding| finding.follow_up.fix = FixResult::Abandoned);
     }
 }

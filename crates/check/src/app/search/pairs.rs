@@ -148,7 +148,7 @@ impl<'a> Check<'a> {
                     pair.progress.is_out_of_time = true;
                     pair.progress.is_unfinished = false;
                     pair.progress.has_suspect.then_some(
-                        "--time was up before its last schedule was judged. Raise --time",
+                        "a schedule looked wrong, but --time was up before that was confirmed. Raise --time, or select it with --only",
                     )
                 }
                 None if self.count_unreached(&cast, pair) => None,

@@ -54,11 +54,17 @@ impl<'a> Check<'a> {
             selection.selected.len(),
             counted(selection.summary.requests as u64, "recorded request", "recorded requests")
         ));
+        if let Some((table, count)) = selection.dominant_table() {
+            context.notify(&format!(
+                "{count} of them write only to {table}. If that is a cache or a log, --ignore {table} leaves more time for the others."
+            ));
+        }
         let operations = context.project.set_operations(operations(&selection));
         let replays = context
             .within_time(Box::pin(replay_pass::replay_all(runner, operations, &mut selection)))
             .await;
-        let replays = replays.unwrap_or_else(|| inconclusive(OUT_OF_TIME))?;
+        let replays =
+            replays.unwrap_or_else(|| inconclusive(with_failure(OUT_OF_TIME, &selection)))?;
         self.add_pairs(operations, &selection, &replays);
         let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
         selection.summary.checked = checked.map(|(selected, _)| selected.name.clone()).collect();
@@ -163,7 +169,12 @@ fn explain_empty(selection: &Selection, settings: &RecordingSettings) -> String 
         None if settings.client.is_some() => "no request was recorded. Make the client send its requests to $APP_URL. If it has a port built in, pass that with --record-port".to_owned(),
         None => "no request was recorded. Open the printed address before you press Enter. Without a terminal, put a client's command after --".to_owned(),
     };
-    summary.failure.as_ref().map_or_else(
+    with_failure(&reason, selection)
+}
+
+/// Adds why the recording is incomplete, if it is.
+fn with_failure(reason: &str, selection: &Selection) -> String {
+    selection.summary.failure.as_ref().map_or_else(
         || format!("{reason}."),
         |failure| format!("{reason}.\nBefore that, {failure}"),
     )
