@@ -259,8 +259,8 @@ def work_after_later_requests():
 @scenario
 def work_always_too_late():
     run = record("/announce", "--json", SESSIONS="cookie")
-    expect_race(run, "POST /announce")
-    assert run.report["recording"]["background_tables"] == ["counters"]
+    assert ["POST /announce", "POST /announce"] in races(run)
+    assert run.report["recording"]["background_tables"] == ["audit", "counters"]
 
 
 def create_media():

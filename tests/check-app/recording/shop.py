@@ -111,7 +111,8 @@ def count(name):
 def announce(pending):
     while not pending.read_text():
         time.sleep(0.02)
-    count("mails")
+    sql("INSERT INTO audit (header) VALUES ('announced')")
+    sql("UPDATE counters SET value = value + 1")
     pending.unlink()
 
 
