@@ -130,15 +130,15 @@ def time_operations() -> None:
 
 
 def recording(locklab: str) -> None:
-    """Records a checkout in django-oscar. Progress lines come every 2 s, which is the precision."""
+    """Records a journey in django-oscar. Progress lines come every 2 s, which is the precision."""
     python = ROOT / ".venv/oscar/bin/python"
-    command = [locklab, "check-app", "--record", "--setup", f"{python} oscar/shop.py setup 1"]
-    command += ["--serve", f"{python} oscar/shop.py serve", "--", str(python), "oscar/buy.py"]
+    command = [locklab, "check-app", "--record", "--setup", f"{python} oscar/shop.py setup 20"]
+    command += ["--serve", f"{python} oscar/shop.py serve", "--", str(python), "oscar/journey.py"]
     marks = {
         "start": "Recording the requests",
         "end": "Checking ",
         "first finding": "Found ",
-        "two schedules for every request": r"Searching .*: [2-9] of|^Recorded: ",
+        "two schedules for every request": r"Searching .*: ([2-9]|\d\d+) of|^Recorded: ",
     }
     times: dict[str, float] = {}
     for seconds, line in timed_lines(command, ROOT / "tests/check-app"):

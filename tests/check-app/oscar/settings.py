@@ -6,6 +6,7 @@ import oscar
 from oscar.defaults import *
 
 ALLOWED_HOSTS = ["127.0.0.1", "localhost"]
+AUTHENTICATION_BACKENDS = ["oscar.apps.customer.auth_backends.EmailBackend"]
 DATABASES = {
     "default": {
         "ENGINE": "django.db.backends.postgresql",
