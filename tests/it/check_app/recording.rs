@@ -100,7 +100,7 @@ async fn exhaustive_work_after_the_response_races() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn work_after_later_requests_is_a_gap() {
-        scenario("work_after_later_requests").await;
+    scenario("work_after_later_requests").await;
 }
 
 #[tokio::test]
