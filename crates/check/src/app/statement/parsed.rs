@@ -426,6 +426,8 @@ mod tests {
             ("SET TIME ZONE 'UTC'; SELECT 1 + 1 AS result", Kind::Incidental),
             ("SELECT t.type FROM pg_catalog.pg_type t", Kind::Incidental),
             ("SELECT a FROM (SELECT indkey FROM pg_index) i JOIN pg_attribute", Kind::Incidental),
+            ("SELECT (SELECT 1 FROM pg_timezone_names), (SELECT 1 FROM bookings)", Kind::Read),
+            ("SELECT last_value FROM pg_sequences", Kind::Read),
             ("RELEASE SAVEPOINT a", Kind::Incidental),
             ("BEGIN ISOLATION LEVEL SERIALIZABLE", Kind::Begin),
             ("ROLLBACK TO SAVEPOINT a", Kind::End),

@@ -319,12 +319,15 @@ pub(super) fn classify(words: &[Word], catalog: &Catalog) -> Kind {
     };
     let sources = || {
         (1..words.len())
-            .filter(|index| keyword(words, index - 1) == "from")
+            .filter(|index| ["from", "join"].contains(&keyword(words, index - 1)))
             .map(|index| &words[index])
     };
     // The first source may be a subquery.
-    let reads_catalog = sources().next().is_some_and(is_catalog)
+    let has_catalog = sources().next().is_some_and(is_catalog)
         || sources().any(is_catalog) && !names_any(words, &catalog.tables);
+    let reads_catalog = has_catalog
+        && !sources()
+            .any(|source| catalog.tables.contains(&source.name) || source.name == "pg_sequences");
     match keyword(words, 0) {
         "start" if has("snapshot") => Kind::Write,
         "begin" | "start" if !has("atomic") => Kind::Begin,
