@@ -288,3 +288,14 @@ fn a_long_value_that_an_update_sometimes_keeps_is_one_outcome() {
     // A status that only one run changes is another outcome.
     assert!(learn([&["-s|1|new|0", "s|1|new|1"], &["-s|1|new|0", "s|1|paid|1"]]).is_none());
 }
+
+#[test]
+fn a_long_number_in_json_keeps_every_digit() {
+    let parsed = super::record::parse(
+        r#"{"mask": 1208925819614629174706177, "a\"1234567890123456789": [-1.5]}"#,
+    );
+    assert_eq!(
+        parsed,
+        serde_json::json!({ "mask": "1208925819614629174706177", "a\"1234567890123456789": ["-1.5"] })
+    );
+}
