@@ -122,6 +122,14 @@ const QUERIES: Queries = Queries {
            WHERE relkind IN ('r', 'p', 'v', 'm')
            UNION ALL SELECT 'index ' || oid::regclass, pg_get_indexdef(oid), relnamespace
            FROM pg_class WHERE relkind = 'i'
+                      UNION ALL SELECT 'view ' || oid::regclass, pg_get_viewdef(oid), relnamespace
+           FROM pg_class WHERE relkind IN ('v', 'm')
+           UNION ALL SELECT 'default ' || adrelid::regclass || '.' || adnum,
+             pg_get_expr(adbin, adrelid), relnamespace
+           FROM pg_attrdef JOIN pg_class c ON c.oid = adrelid
+           UNION ALL SELECT 'policy ' || polrelid::regclass || '.' || polname,
+             concat(pg_get_expr(polqual, polrelid), pg_get_expr(polwithcheck, polrelid)), relnamespace
+           FROM pg_policy JOIN pg_class c ON c.oid = polrelid
            UNION ALL SELECT 'sequence ' || oid::regclass, '', relnamespace
            FROM pg_class WHERE relkind = 'S'
            UNION ALL SELECT 'constraint ' || conrelid::regclass || '.' || conname,
