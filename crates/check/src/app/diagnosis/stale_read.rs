@@ -256,8 +256,10 @@ fn missing_row(
         cause += " `FOR UPDATE` locks only rows that exist.";
     }
     let explanation = |advice: String| Explanation::new(Anomaly::MissingRow, cause.clone(), advice);
-    let mut columns = reader.clauses.equalities.clone();
-    columns.dedup();
+    let mut seen = BTreeSet::new();
+    let columns = Vec::from_iter(
+        reader.clauses.equalities.iter().filter(|column| seen.insert(*column)).cloned(),
+    );
     let serializable = timeline.share_transaction(read, write).then_some(Candidate::Serializable);
     if timeline[write].reply.conflict() == Some(Conflict::Constraint) {
         let method = match baseline.cast.project.db {
