@@ -8,7 +8,7 @@ use crate::app::{
         record::Record,
     },
     run::{history::Run, ids::Role, step::Step},
-    statement::{parsed::Label, sql_facts::Kind},
+    statement::{parsed::Label, reply::Reply, sql_facts::Kind},
     waits,
 };
 
@@ -68,7 +68,9 @@ pub(crate) fn restart_reason(first: &Run, later: &Run) -> String {
 pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool {
     fn words(step: &Step) -> Vec<&str> {
         let statement = &step.statement;
-        let texts = statement.clauses.values.iter().chain([&statement.full_text]);
+        // The same text may read other rows, if a setting of the session names the user.
+        let result = if let Reply::Rows { first, .. } = &step.reply { &first[..] } else { &[] };
+        let texts = statement.clauses.values.iter().chain([&statement.full_text]).chain(result);
         texts.flat_map(|it| it.split(|it: char| !it.is_alphanumeric())).collect()
     }
     let is_same = |[own, again, swapped]: [&Step; 3]| {
