@@ -16,6 +16,9 @@ setup() {
     ALTER TABLE bookings ADD CHECK (has_room());
     CREATE FUNCTION event_count() RETURNS bigint LANGUAGE sql IMMUTABLE AS 'SELECT count(*) FROM events';
     CREATE SEQUENCE ticket_numbers;
+    CREATE VIEW totals AS SELECT 0 AS total;
+    CREATE TABLE links (id serial PRIMARY KEY, hash text);
+    INSERT INTO links (hash) VALUES ('first');
     CREATE TABLE codes (id int PRIMARY KEY, code int);
     CREATE TABLE senders (id int PRIMARY KEY, name text, next_slot timestamptz);
     INSERT INTO senders VALUES (7, 'main', '2020-01-01')"
@@ -142,6 +145,32 @@ immutable_check() {
   [ "$(sql 'SELECT event_count()')" = 0 ]
   sql "INSERT INTO events VALUES ('$BUYER')"
   sql "INSERT INTO codes VALUES ($BUYER, 0)"
+}
+
+torn_secret() {
+  secret=$(shuf -i 100000000-999999999 -n 1)
+  sql "UPDATE senders SET name = '$secret' WHERE id = 7"
+  sql "UPDATE links SET hash = md5('$secret') WHERE id = 1"
+}
+
+forked_chain() {
+  psql -XAtq -v ON_ERROR_STOP=1 <<'SQL'
+BEGIN;
+SELECT hash AS previous FROM links ORDER BY id DESC LIMIT 1 FOR UPDATE \gset
+INSERT INTO links (hash) VALUES (md5(:'previous' || clock_timestamp()));
+COMMIT;
+SQL
+}
+
+two_streams() {
+  sql "INSERT INTO events VALUES ('play $BUYER')"
+  redis DEL "stream:$((3 - BUYER))" >/dev/null
+  redis SET "stream:$BUYER" on
+}
+
+stale_view() {
+  sql "INSERT INTO events VALUES ('$BUYER')"
+  sql "CREATE OR REPLACE VIEW totals AS SELECT $(sql 'SELECT count(*) FROM events') AS total"
 }
 
 "$@"

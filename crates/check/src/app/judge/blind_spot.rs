@@ -11,7 +11,7 @@ use crate::{
             comparison::pattern::{LooseCell, Uncompared},
             excuse::Excuse,
             gap::{self, Gap, Gaps},
-            interleaving,
+            interleaving::{self, Interleaving},
             outcome::Outcome,
             verdict_rules::Reference,
         },
@@ -42,8 +42,14 @@ pub(crate) fn add_of_pass(
     if run.plan.pauses.is_empty() {
         return;
     }
-    gap::add(gaps, Gap::UncomparedValue, unexpected_keys(baseline, &matching, run));
-    gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run));
+    let interleaving = interleaving::of(run);
+    let has_interleaved = !interleaving.reads.is_empty();
+    gap::add(
+        gaps,
+        Gap::UncomparedValue,
+        unexpected_keys(baseline, &matching, run, has_interleaved),
+    );
+    gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run, &interleaving));
     // Code that has met a conflict may send and print what no serial run does.
     if excuse.is_none() {
         gap::add(gaps, Gap::UncomparedEffect, baseline.judge.unusual_messages(outcome));
@@ -54,22 +60,30 @@ pub(crate) fn add_of_pass(
 }
 
 /// The Redis keys that exist although no serial run with these rows leaves them, or the reverse.
-fn unexpected_keys(baseline: &Baseline<'_>, matching: &[&Reference], run: &Run) -> Vec<String> {
+fn unexpected_keys(
+    baseline: &Baseline<'_>,
+    matching: &[&Reference],
+    run: &Run,
+    has_interleaved: bool,
+) -> Vec<String> {
     let samples: Vec<&Outcome> = matching.iter().flat_map(|reference| &reference.samples).collect();
     let Some(first) = samples.first() else { return Vec::new() };
     let own = &run.outcome.keys;
-    // A key with a generated name is new in every run, so only their number tells.
-    let has_more =
-        !baseline.cast.has_workers && samples.iter().all(|sample| sample.keys.len() < own.len());
-    let new = own
-        .keys()
-        .filter(|key| samples.iter().all(|sample| !sample.keys.contains_key(*key)))
-        .filter_map(|key| match has_fixed_name(baseline, key) {
-            true => Some(format!("{}, which no serial run with these rows leaves", key_name(key))),
-            false => has_more.then(|| {
-                "a further Redis key, which no serial run with these rows leaves".to_owned()
-            }),
-        });
+    let new_since = |sample: &&Outcome| {
+        Vec::from_iter(own.keys().filter(|key| !sample.keys.contains_key(*key)))
+    };
+    let is_set_by_operation = |key: &KeyId| {
+        run.steps
+            .iter()
+            .any(|step| step.slot.is_operation() && step.written_keys().any(|own| own == *key))
+    };
+    let new = samples.iter().map(new_since).min_by_key(Vec::len).unwrap_or_default();
+    // A key with a generated name is new in every run, so no serial run tells its value.
+    let new = new.into_iter().filter_map(|key| match has_fixed_name(baseline, key) {
+        true => Some(format!("{}, which no serial run with these rows leaves", key_name(key))),
+        false => (has_interleaved && is_set_by_operation(key))
+            .then(|| "a Redis key with a generated name".to_owned()),
+    });
     let lost = first.keys.keys().filter(|key| {
         !own.contains_key(*key)
             && samples.iter().all(|sample| sample.keys.contains_key(*key))
@@ -154,20 +168,23 @@ fn key_name((_, key): &KeyId) -> String {
 
 /// If the actors have interleaved, the cells whose value could be wrong without failing the comparison:
 /// a hash, a short random code, a measured amount, or a time that is more than the time of the write.
-fn loose_cells(matching: &[&Reference], run: &Run) -> Vec<String> {
-    let reads = interleaving::reads_on_cycle(run);
+fn loose_cells(
+    matching: &[&Reference],
+    run: &Run,
+    Interleaving { reads, writes }: &Interleaving<'_>,
+) -> Vec<String> {
+    let sets = |write: &Step, cell: &LooseCell<'_>| {
+        let column = cell.column.to_lowercase();
+        write.statement.target == Some(table::word(cell.table))
+            && write
+                .statement
+                .clauses
+                .assignments
+                .iter()
+                .any(|it| it.column == column && !it.is_relative)
+    };
     let is_derived_time = |cell: &LooseCell<'_>| {
         let column = cell.column.to_lowercase();
-        let sets_it = |write: &Step| {
-            write.statement.target == Some(table::word(cell.table))
-                && !write.statement.is_insert()
-                && write
-                    .statement
-                    .clauses
-                    .assignments
-                    .iter()
-                    .any(|it| it.column == column && !it.is_relative)
-        };
         // An ORM reads every column, and sets `updated_at` whatever it has read.
         let asks_for_it = |read: &Step| {
             read.statement.facts.may_read(&column)
@@ -175,12 +192,15 @@ fn loose_cells(matching: &[&Reference], run: &Run) -> Vec<String> {
         };
         reads.iter().any(|read| {
             (read.statement.clauses.has_range || asks_for_it(read))
-                && run.steps.iter().any(|write| write.slot == read.slot && sets_it(write))
+                && run.steps.iter().any(|write| write.slot == read.slot && sets(write, cell))
         })
     };
     let cells = matching.iter().flat_map(|reference| reference.pattern.loose_cells());
     cells
-        .filter(|cell| !reads.is_empty() && (!cell.is_present_time || is_derived_time(cell)))
+        .filter(|cell| match cell.is_present_time {
+            true => is_derived_time(cell),
+            false => !reads.is_empty() || writes.iter().any(|write| sets(write, cell)),
+        })
         .map(|cell| format!("{}.{}", cell.table, cell.column))
         .collect()
 }

@@ -1,13 +1,20 @@
-//! Finds the reads whose results no serial order of a run's steps would give.
+//! Finds the steps of a run whose order of conflicts no serial run has.
 //!
-//! Whatever an actor computes from such a read may be wrong, and only an exact comparison proves that
-//! it is not. In doubt, two steps conflict.
+//! Whatever an actor computes from such a read, or leaves with such a write, may be wrong. Only an
+//! exact comparison proves that it is not. In doubt, two steps conflict.
 
 use std::collections::BTreeSet;
 
 use crate::app::{
-    run::{history::Run, ids::Slot, step::Step},
-    statement::{parsed::Statement, sql_facts::Kind},
+    run::{
+        history::{Event, Run},
+        ids::Slot,
+        step::{Step, StepIndex},
+    },
+    statement::{
+        parsed::Statement,
+        sql_facts::{Kind, Lock},
+    },
 };
 
 /// A step that reads or writes data, with the time at which it did.
@@ -18,16 +25,23 @@ struct Access<'a> {
     is_write: bool,
 }
 
-/// The reads on a cycle of conflicts between the actors.
-pub(super) fn reads_on_cycle(run: &Run) -> Vec<&Step> {
+/// The steps on the cycles of conflicts between the actors.
+#[derive(Default)]
+pub(super) struct Interleaving<'a> {
+    pub reads: Vec<&'a Step>,
+    /// Those that conflict with another write.
+    pub writes: Vec<&'a Step>,
+}
+
+pub(super) fn of(run: &Run) -> Interleaving<'_> {
     let accesses = accesses(run);
-    // Each edge leads from the actor that came first to the other one, with its read if it has one.
-    let mut edges: Vec<(Slot, Slot, Option<&Step>)> = Vec::new();
+    // Each edge leads from the actor that came first to the other one, with what a write conflicts with.
+    let mut edges: Vec<(Slot, Slot, &Access<'_>)> = Vec::new();
     for write in accesses.iter().filter(|access| access.is_write) {
         let rivals = accesses.iter().filter(|other| other.step.slot != write.step.slot);
         for other in rivals.filter(|other| conflicts(write.step, other)) {
             let [from, to] = if write.time < other.time { [write, other] } else { [other, write] };
-            edges.push((from.step.slot, to.step.slot, (!other.is_write).then_some(other.step)));
+            edges.push((from.step.slot, to.step.slot, other));
         }
     }
     let mut paths: BTreeSet<(Slot, Slot)> =
@@ -39,22 +53,22 @@ pub(super) fn reads_on_cycle(run: &Run) -> Vec<&Step> {
             sources.flat_map(|(from, _)| targets().map(|(_, to)| (*from, *to))).collect();
         paths.extend(longer);
     }
-    edges
-        .into_iter()
-        .filter(|(from, to, _)| paths.contains(&(*to, *from)))
-        .filter_map(|(.., read)| read)
-        .collect()
+    let mut interleaving = Interleaving::default();
+    for (.., access) in edges.into_iter().filter(|(from, to, _)| paths.contains(&(*to, *from))) {
+        let steps =
+            if access.is_write { &mut interleaving.writes } else { &mut interleaving.reads };
+        steps.push(access.step);
+    }
+    interleaving
 }
 
 fn accesses(run: &Run) -> Vec<Access<'_>> {
     // A worker's library keeps its books in Redis, at its own pace.
     let is_bookkeeping =
         |step: &Step| step.is_poll || step.slot.is_worker() && step.statement.kind == Kind::Redis;
-    let steps: Vec<&Step> = run
-        .answered()
-        .map(|index| &run.steps[index])
-        .filter(|step| !is_bookkeeping(step))
-        .collect();
+    let indexes: Vec<StepIndex> =
+        run.answered().filter(|index| !is_bookkeeping(&run.steps[*index])).collect();
+    let steps: Vec<&Step> = indexes.iter().map(|index| &run.steps[*index]).collect();
     let mut accesses = Vec::new();
     for (time, &step) in steps.iter().enumerate() {
         let statement = &step.statement;
@@ -66,6 +80,21 @@ fn accesses(run: &Run) -> Vec<Access<'_>> {
             || statement.kind == Kind::Redis && !statement.may_change()
             || step.is_void_write() && statement.is_insert();
         if is_read {
+            accesses.push(Access { step, time, is_write: false });
+        }
+        // A locking read that has waited still chooses its rows from the snapshot of its start.
+        if statement.facts.lock == Some(Lock::Rows)
+            && statement.clauses.equalities.is_empty()
+            && run.events.contains(&Event::Waited(indexes[time]))
+        {
+            let blocker = steps[..time]
+                .iter()
+                .rposition(|other| other.slot != step.slot && other.statement.ends_transaction());
+            accesses.extend(blocker.map(|commit| Access {
+                step,
+                time: commit.saturating_sub(1),
+                is_write: false,
+            }));
             accesses.push(Access { step, time, is_write: false });
         }
         // Redis answers 0 to the removal of what is not there, but the order still matters.

@@ -238,10 +238,14 @@ impl Judge {
         } else if has_new_error {
             Verdict::Error
         } else {
+            // The keys must be those of the order that the replies tell of.
+            let mut answering = matching.clone();
+            answering.retain(|reference| reference.pattern.matches(outcome.sample(), true));
+            let orders = if answering.is_empty() { &matching } else { &answering };
             return self
                 .wrong_reply(outcome, &matching)
                 .into_iter()
-                .chain(stale_cache(outcome, &matching, &self.with_same_updates(outcome)))
+                .chain(stale_cache(outcome, orders, &self.with_same_updates(outcome)))
                 .collect();
         };
         if is_serial {
