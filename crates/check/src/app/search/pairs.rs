@@ -49,7 +49,7 @@ pub(crate) struct Check<'a> {
 
 /// What became of a turn.
 enum Turned {
-    Paused { has_failure: bool },
+    Paused { has_failure: bool, has_suspect: bool },
     Ended,
     MustRestart,
 }
@@ -201,8 +201,8 @@ impl<'a> Check<'a> {
                 self.result.pairs[pair].calibration = self.runners[0].calibration.clone();
             }
             let reason = match turned {
-                Ok(Turned::Paused { has_failure }) => {
-                    self.turns.requeue(has_failure);
+                Ok(Turned::Paused { has_failure, has_suspect }) => {
+                    self.turns.requeue(has_failure, has_suspect);
                     continue;
                 }
                 Ok(Turned::Ended) => {
@@ -295,7 +295,10 @@ impl<'a> Check<'a> {
         result.progress.is_unfinished = !matches!(phase, Phase::Done);
         Ok(match phase {
             Phase::Done => Turned::Ended,
-            _ => Turned::Paused { has_failure: result.failures().next().is_some() },
+            _ => Turned::Paused {
+                has_failure: result.failures().next().is_some(),
+                has_suspect: result.suspect.is_some(),
+            },
         })
     }
 
