@@ -14,8 +14,11 @@ import subprocess
 import sys
 import tempfile
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Generator
+from contextlib import closing
+from functools import partial
 from pathlib import Path
+from statistics import median
 
 ROOT = Path(__file__).resolve().parents[1]
 # On Debian, the psql in PATH is a Perl script that takes longer to start than psql itself.
@@ -42,10 +45,16 @@ DIRECT_RUNS = 20
 
 
 def psql(statements: tuple[str, ...]) -> list[str]:
-    return [PSQL, "-Xq", *(f"--command={statement}" for statement in statements)]
+    # The rows that it would print depend on the schedule, which is a warning.
+    return [
+        PSQL,
+        "-Xq",
+        f"--output={os.devnull}",
+        *(f"--command={statement}" for statement in statements),
+    ]
 
 
-def timed_lines(command: list[str], folder: Path) -> Iterator[tuple[float, str]]:
+def timed_lines(command: list[str], folder: Path) -> Generator[tuple[float, str], None, None]:
     """Each line of output, with the seconds since the start. An empty one marks the end."""
     started = time.monotonic()
     with subprocess.Popen(
@@ -60,15 +69,15 @@ def timed_lines(command: list[str], folder: Path) -> Iterator[tuple[float, str]]
     yield time.monotonic() - started, ""
 
 
-def django_example(locklab: str) -> dict[str, float]:
+def django_example(locklab: str, until: str | None) -> float:
+    """The time until a line has this text, or else until the end."""
     with tempfile.TemporaryDirectory() as folder:
         write = [locklab, "check-app", "--example", "django"]
         subprocess.run(write, cwd=folder, stdout=subprocess.DEVNULL, check=True)
         project = Path(folder, "django-shop/locklab.toml")
         project.write_text(project.read_text().replace(".venv/bin/", ""))
-        lines = list(timed_lines([locklab, "check-app"], project.parent))
-    found = next(seconds for seconds, line in lines if "Found " in line)
-    return {"Django example, first finding": found, "Django example, whole report": lines[-1][0]}
+        with closing(timed_lines([locklab, "check-app"], project.parent)) as lines:
+            return next(at for at, line in lines if (until in line if until else not line))
 
 
 def five_operations(locklab: str) -> float:
@@ -103,14 +112,24 @@ def schedule(locklab: str, rows: int, statements: tuple[str, ...], *flags: str) 
     return (total - fixed) / (schedules - few)
 
 
-def measure(locklab: str) -> dict[str, float]:
-    return {
-        **django_example(locklab),
-        "Five served operations": five_operations(locklab),
-        "A schedule, 10 rows": schedule(locklab, 10, STATEMENTS),
-        "A schedule, 100,000 rows": schedule(locklab, 100_000, STATEMENTS),
-        "A schedule that changes the schema": schedule(locklab, 10, MIGRATION),
-    }
+# Each with its number of rounds. The short ones vary the most.
+MEASUREMENTS: dict[str, tuple[Callable[[str], float], int]] = {
+    "Django example, first finding": (partial(django_example, until="Found "), 3),
+    "Django example, whole report": (partial(django_example, until=None), 1),
+    "Five served operations": (five_operations, 1),
+    "A schedule, 10 rows": (partial(schedule, rows=10, statements=STATEMENTS), 1),
+    "A schedule, 100,000 rows": (partial(schedule, rows=100_000, statements=STATEMENTS), 1),
+    "A schedule that changes the schema": (partial(schedule, rows=10, statements=MIGRATION), 1),
+}
+
+
+def compare(name: str, binaries: list[str]) -> None:
+    """Prints the median of rounds in which the binaries take turns."""
+    measure, count = MEASUREMENTS[name]
+    rounds = [[measure(binary) for binary in binaries] for _ in range(count)]
+    own, *older = [median(times) for times in zip(*rounds, strict=True)]
+    ratios = [f", {own / seconds:.2f} of the older {seconds:.3f} s" for seconds in older]
+    print(f"{name}: {own:.3f} s{''.join(ratios)}", flush=True)
 
 
 def direct(locklab: str) -> float:
@@ -158,10 +177,8 @@ def main() -> None:
     if len(sys.argv) not in (2, 3):
         sys.exit(__doc__)
     binaries = [os.path.abspath(shutil.which(name) or name) for name in sys.argv[1:]]
-    own, *older = [measure(binary) for binary in binaries]
-    for name, seconds in own.items():
-        ratios = [f", {seconds / it[name]:.2f} of the older {it[name]:.3f} s" for it in older]
-        print(f"{name}: {seconds:.3f} s{''.join(ratios)}")
+    for name in MEASUREMENTS:
+        compare(name, binaries)
     print(f"A schedule with --jobs 2: {schedule(binaries[0], 10, STATEMENTS, '--jobs=2'):.3f} s")
     print(f"Two operations without a schedule: {direct(binaries[0]):.3f} s")
     recording(binaries[0])
