@@ -159,7 +159,7 @@ impl Pattern {
         self.variables.has_random_key()
     }
 
-        /// Whether a row or a call has a time. One in a reply decides nothing.
+    /// Whether a row or a call has a time. One in a reply decides nothing.
     pub(crate) fn has_time(&self) -> bool {
         self.items.iter().any(|it| it.sample.source != Source::Reply && it.shape.has_time())
     }
