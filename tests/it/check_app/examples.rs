@@ -194,7 +194,7 @@ async fn exhaustive_the_commands_of_each_example_race_too() {
         command.current_dir(&shop);
         let (code, output) = run(command).await;
         assert_eq!(code, 1, "{framework}: {output}");
-        for race in ["Race: both succeeded", "Race between buy and restock"] {
+        for race in ["Race in buy: both succeeded", "Race between buy and restock"] {
             assert!(output.contains(race), "{framework}: {output}");
         }
     }
