@@ -101,7 +101,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     differences.sort_by_key(|difference| {
         (
             Gravity::of(difference),
-                        difference.source == Source::Table,
+            difference.source == Source::Table,
             // Several rows too many are more than the trace of one step.
             !matches!(difference.kind, DifferenceKind::Extra { count, serial_count } if count > serial_count + 1),
             !tables.contains(&table::word(&difference.name)),

@@ -96,7 +96,7 @@ const QUERIES: Queries = Queries {
         "; SELECT CONCAT('trigger ', trigger_schema, '.', trigger_name), event_object_table
         FROM information_schema.triggers WHERE trigger_schema",
         in_scope!(),
-                "; SELECT CONCAT('view ', table_schema, '.', table_name), view_definition
+        "; SELECT CONCAT('view ', table_schema, '.', table_name), view_definition
          FROM information_schema.views WHERE table_schema",
         in_scope!(),
         "; SELECT CONCAT('routine ', routine_schema, '.', routine_name), routine_definition

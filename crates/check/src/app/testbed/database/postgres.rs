@@ -76,7 +76,7 @@ const QUERIES: Queries = Queries {
          WHERE relkind IN ('r', 'm') AND relispopulated AND ", is_own_schema!("relnamespace"),
         " ORDER BY 2, attnum"
     ),
-        // An immutable function should read no table, but PostgreSQL does not enforce that.
+    // An immutable function should read no table, but PostgreSQL does not enforce that.
     catalog: concat!(
         "SELECT property, name, other FROM (
            SELECT 'indirect', relname, '', relnamespace FROM pg_class
@@ -122,7 +122,7 @@ const QUERIES: Queries = Queries {
            WHERE relkind IN ('r', 'p', 'v', 'm')
            UNION ALL SELECT 'index ' || oid::regclass, pg_get_indexdef(oid), relnamespace
            FROM pg_class WHERE relkind = 'i'
-                      UNION ALL SELECT 'view ' || oid::regclass, pg_get_viewdef(oid), relnamespace
+           UNION ALL SELECT 'view ' || oid::regclass, pg_get_viewdef(oid), relnamespace
            FROM pg_class WHERE relkind IN ('v', 'm')
            UNION ALL SELECT 'default ' || adrelid::regclass || '.' || adnum,
              pg_get_expr(adbin, adrelid), relnamespace
