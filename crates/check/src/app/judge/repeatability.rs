@@ -63,8 +63,8 @@ pub(crate) fn restart_reason(first: &Run, later: &Run) -> String {
     }
 }
 
-/// Whether swapping the two operations changes no statement and no value, except for the values
-/// that also differ between `forward` and its `repeat`.
+/// Whether swapping the two operations changes no statement, no setting and no value, except for
+/// the values that also differ between `forward` and its `repeat`.
 pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool {
     fn words(step: &Step) -> Vec<&str> {
         let statement = &step.statement;
@@ -87,6 +87,7 @@ pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool 
         let is_cut = own.statement.kind < Kind::Redis
             && own.statement.clauses.filter_values.iter().any(|value| value.ends_with('…'));
         own.statement.label() == swapped.statement.label()
+            && (own.settings, own.database) == (swapped.settings, swapped.database)
             && !is_cut
             && (own_words.len() != again.len() || differs_only_by_chance())
     };

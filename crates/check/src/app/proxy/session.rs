@@ -1,6 +1,11 @@
 //! One connection through a proxy, and how its statements pass the gate.
 
-use std::{mem, net::SocketAddr, sync::Arc};
+use std::{
+    hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
+    mem,
+    net::SocketAddr,
+    sync::Arc,
+};
 
 use tokio::time::{Duration, Instant};
 
@@ -39,6 +44,8 @@ pub(crate) struct Session {
     /// Whether it may have taken an advisory lock since its last reset.
     may_have_lock: bool,
     preamble: Vec<String>,
+    /// [`Step::settings`] of the next step.
+    settings: u64,
     /// The step in progress.
     step: Option<Ticket<StepIndex>>,
     /// The label of the statement in progress, if that is in the idle log.
@@ -66,6 +73,7 @@ impl Session {
             is_blocked: false,
             may_have_lock: false,
             preamble: Vec::new(),
+            settings: 0,
             step: None,
             idle_label: None,
             is_claim: false,
@@ -128,6 +136,10 @@ impl Session {
             self.may_have_lock |= statement.facts.lock == Some(Lock::SessionAdvisory)
                 || statement.footprint.is_unknown;
         }
+        if statement.facts.is_setting && statement.kind <= Kind::Begin {
+            self.settings = BuildHasherDefault::<DefaultHasher>::new()
+                .hash_one((self.settings, &statement.full_text));
+        }
         match statement.kind {
             Kind::Begin if self.preamble.len() < PREAMBLE_MAX => {
                 self.preamble.push(statement.text);
@@ -153,6 +165,7 @@ impl Session {
             slot,
             statement,
             preamble: mem::take(&mut self.preamble),
+            settings: mem::take(&mut self.settings),
             session: self.id,
             stage: Stage::Held,
             reply: Reply::default(),

@@ -71,6 +71,9 @@ pub(crate) struct Step {
     pub statement: Statement,
     /// The statements that opened its transaction, if it is the first of it.
     pub preamble: Vec<String>,
+    /// A hash of the settings that its session has changed since the previous step, or else 0.
+    #[serde(default)]
+    pub settings: u64,
     pub session: Option<SessionId>,
     pub stage: Stage,
     pub reply: Reply,
