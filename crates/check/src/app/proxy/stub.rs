@@ -21,7 +21,7 @@ use tokio::net::TcpStream;
 
 use crate::{
     app::{
-        judge::comparison::encoding,
+        judge::comparison::{encoding, record},
         proxy::{gate::REJECTION, session::Session, socket::MESSAGE_MAX},
         run::{
             exchange::{Call, Channel, REPLAYED},
@@ -145,11 +145,7 @@ async fn answer(
     let name = format!("{} {}", head.method, generalized(path));
     let header = |name: &str| head.headers.get(name).and_then(|it| it.to_str().ok());
     let is_form = header("content-type").is_some_and(|it| it.contains("x-www-form-urlencoded"));
-    let mut content = match serde_json::from_slice(&body) {
-        Ok(Value::Object(members)) => members,
-        _ if is_form || body.is_empty() => form(&body),
-        _ => Map::from_iter([("body".to_owned(), json!(encoding::text(&body)))]),
-    };
+    let mut content = body_parameters(&body, is_form);
     let query = head.uri.query().unwrap_or_default();
     form(query.as_bytes()).into_iter().for_each(|(name, value)| add(&mut content, name, value));
     let text = format!("stub: {} {path} {}", head.method, masked(&content));
@@ -192,6 +188,15 @@ async fn answer(
     };
     session.finish(summary, false).await?;
     Ok(response)
+}
+
+fn body_parameters(body: &[u8], is_form: bool) -> Map<String, Value> {
+    let json = str::from_utf8(body).map(record::with_long_numbers_quoted);
+    match json.ok().and_then(|json| serde_json::from_str(&json).ok()) {
+        Some(Value::Object(members)) => members,
+        _ if is_form || body.is_empty() => form(body),
+        _ => Map::from_iter([("body".to_owned(), json!(encoding::text(body)))]),
+    }
 }
 
 /// Adds a part of the URL to the parameters of a call, and keeps an earlier one of that name.
@@ -291,6 +296,16 @@ mod tests {
         ] {
             assert_eq!(reply.matches(&Method::GET, &Uri::from_static(uri)), expected, "{uri}");
         }
+    }
+
+    #[test]
+    fn amounts_that_differ_in_their_last_digit_stay_apart() {
+        let [one, other] = [1, 2].map(|digit| {
+            let body = format!(r#"{{"wei": 10000000000000000000000{digit}, "fee": 0.5}}"#);
+            body_parameters(body.as_bytes(), false)
+        });
+        assert_eq!(json!(one), json!({ "wei": "100000000000000000000001", "fee": 0.5 }));
+        assert_ne!(one, other);
     }
 
     #[test]

@@ -189,7 +189,7 @@ pub(crate) fn parse(text: &str) -> Value {
 }
 
 /// JSON in which the numbers that parsing would round are strings.
-fn with_long_numbers_quoted(json: &str) -> String {
+pub(crate) fn with_long_numbers_quoted(json: &str) -> String {
     let mut quoted = String::with_capacity(json.len());
     let mut rest = json;
     while let Some(start) = rest.find(|it: char| it == '"' || it == '-' || it.is_ascii_digit()) {
