@@ -162,7 +162,7 @@ fn steps(finding: &FindingContent, lines: &[Line], is_whole: bool) -> Markup {
                     @if let Some(remark) = &line.remark { span.remark { "-- " (remark) } }
                     @else if is_whole { (line.statement.as_deref().unwrap_or_default()) }
                     @else { (line.brief) }
-                    @if let Some(result) = &line.result { " " b { "-> " (result) } }
+                    @if let Some(result) = &line.result { " " b { span.arrow { "->" } " " (result) } }
                     @if let Some(origin) = line.origin() { span.source { (origin) } }
                 }
             }
