@@ -22,14 +22,18 @@ impl Check<'_> {
     pub(crate) async fn follow_up(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Measured<()> {
         let context = self.context;
         context.set_status(String::new());
-        let work = async {
-            self.find_source_lines().await?;
-            self.try_fixes(preview).await
-        };
-        context.within_time(Box::pin(work)).await.unwrap_or(Ok(()))
+        let places = self.places_to_locate();
+        match context.within_time(Box::pin(self.find_source_lines(&places))).await {
+            Some(located) => located?,
+            None if places.is_empty() => {}
+            None => context.notify(
+                "The time was up before every finding had its source lines. Raise --time to get them.",
+            ),
+        }
+        context.within_time(Box::pin(self.try_fixes(preview))).await.unwrap_or(Ok(()))
     }
 
-    async fn find_source_lines(&mut self) -> Measured<()> {
+    fn places_to_locate(&self) -> Vec<Place> {
         let causes = self.result.causes();
         // One finding of each cause comes first.
         let members = causes
@@ -39,7 +43,11 @@ impl Check<'_> {
         let mut places: Vec<(usize, Place)> =
             members.map(|(rank, (place, _))| (rank, *place)).collect();
         places.sort_by_key(|(rank, _)| *rank);
-        for (_, Place { pair, index }) in places.into_iter().take(LOCATED_MAX) {
+        places.into_iter().take(LOCATED_MAX).map(|(_, place)| place).collect()
+    }
+
+    async fn find_source_lines(&mut self, places: &[Place]) -> Measured<()> {
+        for &Place { pair, index } in places {
             self.context.progress("Finding the source lines");
             let PairResult { baseline, findings, calibration, .. } = &mut self.result.pairs[pair];
             let Finding { run, diagnosis, follow_up, .. } = &mut findings[index];
