@@ -76,17 +76,19 @@ const QUERIES: Queries = Queries {
          WHERE relkind IN ('r', 'm') AND relispopulated AND ", is_own_schema!("relnamespace"),
         " ORDER BY 2, attnum"
     ),
-    // An immutable function should read no table, but PostgreSQL does not enforce that.
+    // An immutable function should read no table, but PostgreSQL does not enforce that. Without
+    // `routines`, the planner would match each pattern against every built-in function.
     catalog: concat!(
-        "SELECT property, name, other FROM (
+        "WITH routines AS (SELECT * FROM pg_proc WHERE oid >= 16384)
+         SELECT property, name, other FROM (
            SELECT 'indirect', relname, '', relnamespace FROM pg_class
            WHERE relkind IN ('v', 'm', 'p', 'f') OR relhassubclass OR relispartition OR relrowsecurity
-           UNION SELECT 'indirect', proname, '', pronamespace FROM pg_proc
+           UNION SELECT 'indirect', proname, '', pronamespace FROM routines
            WHERE provolatile <> 'i' OR prosrc ~* '\\mfrom\\M|^$'
-           UNION SELECT 'routine', proname, '', pronamespace FROM pg_proc WHERE provolatile = 'v'
-           UNION SELECT 'committing', proname, '', pronamespace FROM pg_proc
+           UNION SELECT 'routine', proname, '', pronamespace FROM routines WHERE provolatile = 'v'
+           UNION SELECT 'committing', proname, '', pronamespace FROM routines
            WHERE prokind = 'p' AND prosrc ~* '\\m(commit|rollback|call)\\M'
-           UNION SELECT 'compound', proname, '', pronamespace FROM pg_proc
+           UNION SELECT 'compound', proname, '', pronamespace FROM routines
               WHERE prosrc ~* '\\m(update|delete)\\M.*\\m(update|delete)\\M'
             UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
            WHERE relkind <> 'v' AND relhasrules OR EXISTS (SELECT FROM pg_trigger
@@ -96,10 +98,10 @@ const QUERIES: Queries = Queries {
               WHERE classid = 'pg_constraint'::regclass AND refclassid = 'pg_proc'::regclass
             UNION SELECT 'triggered', relname, '', relnamespace FROM pg_class c
               JOIN pg_attrdef d ON adrelid = c.oid JOIN pg_depend ON objid = d.oid
-              JOIN pg_proc p ON p.oid = refobjid JOIN pg_language l ON l.oid = prolang
+              JOIN routines p ON p.oid = refobjid JOIN pg_language l ON l.oid = prolang
               WHERE classid = 'pg_attrdef'::regclass AND refclassid = 'pg_proc'::regclass
                 AND lanname <> 'c'
-            UNION SELECT 'notifying', coalesce(relname, proname), '', pronamespace FROM pg_proc p
+            UNION SELECT 'notifying', coalesce(relname, proname), '', pronamespace FROM routines p
               LEFT JOIN pg_trigger ON tgfoid = p.oid LEFT JOIN pg_class c ON c.oid = tgrelid
               WHERE prosrc ~* '\\m(pg_)?notify\\M'
             UNION SELECT 'deferred', relname, format('%I.%I', nspname, tgname), relnamespace
@@ -147,8 +149,8 @@ const QUERIES: Queries = Queries {
          FROM pg_largeobject_metadata",
     ),
     defeats_undo_log: concat!(
-        "SELECT FROM pg_proc WHERE prosrc ~* 'refresh\\s+materialized|\\mlo_(put|from_bytea|creat)'
-         AND ", is_own_schema!("pronamespace")
+        "SELECT FROM pg_proc WHERE oid >= 16384
+         AND prosrc ~* 'refresh\\s+materialized|\\mlo_(put|from_bytea|creat)' AND ", is_own_schema!("pronamespace")
     ),
     sequences: "SELECT format('%I.%I', schemaname, sequencename), coalesce(last_value, start_value - 1)
         FROM pg_sequences WHERE increment_by = 1 AND max_value >= 2147483647",
