@@ -36,6 +36,10 @@ impl Server {
                 (embedded::mysql::start_with_superuser(&mysql::SETTINGS).await?, mysql::identifier)
             }
         };
+        // A login takes as long as a short run.
+        if dialect == Dialect::Postgres && others.is_empty() {
+            return Ok(Self { process, dialect, defaults: Vec::new() });
+        }
         let mut connection = Connection::open(&process.url(), dialect).await?;
         for name in others {
             connection.query(&format!("CREATE DATABASE {}", identifier(name))).await?;
