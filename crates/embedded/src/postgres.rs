@@ -250,15 +250,15 @@ async fn launch_once(
     let variables = origin.variables.iter().cloned();
     let server =
         Embedded::spawn(variables, PROGRAM, address, url, StopMode::Quit, folder, &command);
-    // If another program has taken the port, the lock file does not begin with the id of our child.
-    let is_own_server = async |server: &Embedded| {
+    // As in `pg_ctl --wait`, the lock file has the server's process id first and its state eighth.
+    // A server whose port another program has taken exits before it is ready.
+    let is_ready = async |server: &Embedded| {
         let file = fs::read_to_string(&lock_file).unwrap_or_default();
         file.lines().next() == Some(server.server.to_string().as_str())
-            // The user's `PGSSLMODE` is meant for another server.
-            && PgConnection::connect(&format!("{}?sslmode=disable", server.url())).await.is_ok()
+            && file.lines().nth(7).is_some_and(|state| state.trim() == "ready")
     };
     let version = programs::version(&path(programs, PROGRAM));
-    let server = server.await?.with_version(version).wait_until_ready(is_own_server).await?;
+    let server = server.await?.with_version(version).wait_until_ready(is_ready).await?;
     remove_shared_memory(&fs::read_to_string(&lock_file).map_err(failed)?).await;
     Ok(server)
 }
