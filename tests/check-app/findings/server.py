@@ -279,6 +279,16 @@ def work(db):
         time.sleep(0 if job else 0.05)
 
 
+def session_user(db):
+    """Only a setting names the user, and only user 2 can lose the other one's write."""
+    db.execute("SELECT set_config('app.id', %s, false)", [str(BUYER)])
+    user = "current_setting('app.id')::int"
+    db.execute(f"UPDATE accounts SET balance = balance + 5 WHERE id = {user} + 1")
+    with transaction(db):
+        db.execute(f"INSERT INTO totals SELECT id, balance FROM accounts WHERE id = {user}")
+        db.execute(f"UPDATE accounts SET balance = 0 WHERE id = {user}")
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         with open(os.environ.get("REQUEST_LOG", os.devnull), "a") as log:

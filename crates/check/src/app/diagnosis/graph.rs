@@ -413,6 +413,22 @@ impl<'a> Graph<'a> {
         }
     }
 
+    /// If the statements do not say which row a read has missed, the other writes to that table
+    /// that it may have missed instead.
+    pub(super) fn alternative_writes(&self, out: Dependency) -> impl Iterator<Item = StepIndex> {
+        let writer = &self.timeline[out.to];
+        let is_alternative = move |edge: &&Dependency| {
+            let other = &self.timeline[edge.to];
+            out.overlap == Overlap::Possible
+                && edge.kind == DependencyKind::ReadWrite
+                && edge.from == out.from
+                && other.slot == writer.slot
+                && other.statement.target == writer.statement.target
+                && other.statement.label() != writer.statement.label()
+        };
+        self.edges.iter().filter(is_alternative).map(|edge| edge.to)
+    }
+
     /// The victim's other reads, before `until`, that have missed the same write. Any of them may
     /// have supplied the value that it used.
     pub(super) fn stale_reads(&self, out: Dependency, until: StepIndex) -> Vec<StepIndex> {

@@ -53,6 +53,9 @@ pub(super) fn of_read(reader: &Step, write: &Step) -> Overlap {
     if own.kind == Kind::Redis || rival.kind == Kind::Redis {
         return of_keys(reader, write);
     }
+    if own.is_copy && own.target == rival.target && !is_turned_down(reader) {
+        return Overlap::None;
+    }
     if has_hidden_check(reader) && own.label() == rival.label() {
         return Overlap::Certain;
     }

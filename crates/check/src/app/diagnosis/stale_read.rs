@@ -24,11 +24,17 @@ const SERIALIZABLE: &str = "run the transaction at `SERIALIZABLE`, and retry it 
 
 /// The most further reads that are shown, and tried with `FOR UPDATE`.
 const READS_MAX: usize = 3;
+/// The most further writes that are shown, if it is unknown which one a read has missed.
+const WRITES_MAX: usize = 2;
 
 pub(super) fn explain(conflicting: Conflicting<'_>) -> Option<Explanation> {
     let Conflicting { timeline, graph, cycle, .. } = conflicting;
     let read = cycle.out.from;
-    let is_hidden = overlap::has_hidden_check(&timeline[read]);
+    // A copy that a later write of its source relies on is a read like any other.
+    let is_plain_read = timeline[read].statement.is_copy
+        && cycle.back.kind == DependencyKind::WriteWrite
+        && timeline.time(read) < timeline.time(cycle.back.to);
+    let is_hidden = overlap::has_hidden_check(&timeline[read]) && !is_plain_read;
     let write = decided_write(conflicting).filter(|_| !is_hidden).unwrap_or(read);
     let stale = StaleRead { read, write, missed: cycle.out.to };
     let explanation = match locks::explain(timeline, stale, graph.is_after_commit(&cycle.out)) {
@@ -45,7 +51,8 @@ pub(super) fn explain(conflicting: Conflicting<'_>) -> Option<Explanation> {
         graph.stale_reads(cycle.out, write).into_iter().take(READS_MAX).collect();
     let culprits: BTreeSet<StepIndex> =
         explanation.culprits.iter().chain(&other_reads).copied().collect();
-    Some(explanation.at(&Vec::from_iter(culprits)).beside(twins))
+    let other_writes = graph.alternative_writes(cycle.out).take(WRITES_MAX);
+    Some(explanation.at(&Vec::from_iter(culprits)).beside(twins).beside(other_writes))
 }
 
 /// The victim's later write that best explains the harm.

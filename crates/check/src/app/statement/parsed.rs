@@ -98,6 +98,8 @@ pub(crate) struct Statement {
     pub interior: Interior,
     /// Whether it calls a stored routine that takes several locks, between which it cannot be paused.
     pub calls_compound_routine: bool,
+    /// Whether it inserts what it selects, and reads only other tables.
+    pub is_copy: bool,
     /// Whether it only clears its session's settings and advisory locks, as a pool does with a
     /// connection that it gets back.
     pub is_pool_reset: bool,
@@ -193,6 +195,11 @@ impl Statement {
         statement.may_notify = may_notify;
         statement.footprint = statement.sql_footprint(&parts, catalog);
         statement.footprint.is_unknown |= parsed.iter().any(|it| it.is_truncated);
+        let is_target = |word: &&Word| statement.target.as_ref() == Some(&word.name);
+        statement.is_copy = statement.is_insert()
+            && statement.interior == Interior::CheckedWrite
+            && !statement.footprint.is_unknown
+            && parts.iter().flatten().filter(is_target).count() == 1;
         statement
     }
 
