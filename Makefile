@@ -281,8 +281,7 @@ docs: install-backends install-browser install-check ## rerun the commands shown
 	$(DIST)
 	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --test it -- --include-ignored docs::
 
-bench-real-bugs: install-backends install-check install-examples ## check public packages in versions with a reported race, and in those that fixed it
-	cargo build --quiet --locked
+bench-real-bugs: install-backends install-check install-examples test-build ## check public packages in versions with a reported race, and in those that fixed it
 	python3 benches/real-bugs/run.py target/debug/locklab
 
 bench: install-backends install-bench ## measure everything in docs/benchmarks.md and docs/overhead.md; OLDER=path also compares another locklab binary
