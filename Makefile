@@ -1,5 +1,5 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
-  install-current install-check install-examples install-bench run run-all servers build test-build test test-slow test-current test-all \
+  install-current install-check install-examples install-bench run run-all servers binary build test-build test test-slow test-current test-all \
   test-required test-exhaustive test-variants test-checkers test-client-cases test-other-cases case record-case \
   test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
@@ -161,6 +161,9 @@ QUICK := --release --locked --config scripts/quick-build.toml
 
 run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
 	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
+
+binary: $(if $(ALL),build,install-run) ## build target/release/locklab as `make run` does, without starting it
+	$(if $(ALL),,cargo build $(QUICK) --no-default-features)
 
 build: install-build ## build target/release/locklab with all features, which etcd and ZooKeeper need
 	cargo build $(QUICK)
