@@ -114,7 +114,7 @@ def schedule(locklab: str, rows: int, statements: tuple[str, ...], *flags: str) 
 
 # Each with its number of rounds. The short ones vary the most.
 MEASUREMENTS: dict[str, tuple[Callable[[str], float], int]] = {
-    "Django example, first finding": (partial(django_example, until="Found "), 3),
+    "Django example, first finding": (partial(django_example, until="Found "), 5),
     "Django example, whole report": (partial(django_example, until=None), 1),
     "Five served operations": (five_operations, 1),
     "A schedule, 10 rows": (partial(schedule, rows=10, statements=STATEMENTS), 1),
