@@ -328,6 +328,21 @@ def failing_client():
 
 
 @scenario
+def time_up():
+    """No schedule of /stall ends, so the time is up however fast the machine is."""
+    run = record("/stall fail", "--time", "40s", "--patience", "10m", SESSIONS="cookie")
+    run.expect(2, "The client failed", "0 checked", "1 without a schedule", "--time")
+
+
+@scenario
+def dominant_table():
+    run = record(" ".join(f"/{letter}/like" for letter in "abcdefghij"), SESSIONS="cookie")
+    run.wait_for("10 of them write only to counters.* --ignore counters")
+    os.killpg(run.child.pid, signal.SIGINT)
+    run.expect(130)
+
+
+@scenario
 def hanging_client():
     run = record("/restock hang", "--patience", "20s", SESSIONS="cookie")
     run.wait_for("Recorded POST /restock")

@@ -141,6 +141,18 @@ async fn a_failed_client_is_no_pass() {
 
 #[tokio::test]
 #[ignore = "slow"]
+async fn the_time_limit_hides_no_failed_client_and_no_unchecked_request() {
+    scenario("time_up").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_table_that_most_requests_write_is_named() {
+    scenario("dominant_table").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
 async fn a_client_that_hangs_is_stopped() {
     scenario("hanging_client").await;
 }
