@@ -63,6 +63,29 @@ async fn an_entry_survives_moved_code_and_hides_no_new_race() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
+async fn only_an_entry_that_the_check_could_have_found_is_outdated() {
+    let folder = project();
+    let folder = folder.path();
+    edit(&folder.join("locklab.toml"), |text| {
+        let (commands, _) = text.split_once("[operations]").unwrap();
+        format!("{commands}operations.count.request = 'POST /count'")
+    });
+    let entries = ["'removed'", "'POST /view'", ""].map(|operation| {
+        format!(
+            "[[finding]]\noperations = [{operation}]\nverdict = 'race'\n\
+             differences = []\nstatements = []\n"
+        )
+    });
+    fs::write(folder.join(FILE), entries.concat()).unwrap();
+    let mut command = check_app("--budget 30");
+    command.current_dir(folder);
+    let (code, output) = run(command).await;
+    assert!(code == 0 && output.contains("No longer found: `race` in removed"), "{output}");
+    assert_eq!(output.matches("No longer found").count(), 1, "{output}");
+}
+
+#[tokio::test]
 async fn a_damaged_file_is_refused_with_its_line_and_left_alone() {
     let folder = project();
     let text = "[[finding]]\nreason = \"mine\nverdict = \"race\"\n";

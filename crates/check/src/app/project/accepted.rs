@@ -39,6 +39,11 @@ impl Fingerprint {
             && other.differences.is_subset(&self.differences)
             && other.statements == self.statements
     }
+
+    /// Whether its operations come from `locklab.toml`. Unlike a route, such a name has no space.
+    pub(crate) fn has_named_operations(&self) -> bool {
+        self.operations.first().is_some_and(|name| !name.contains(' '))
+    }
 }
 
 #[derive(Debug)]

@@ -141,11 +141,15 @@ impl CheckResult<'_> {
     pub(crate) fn outdated_entries(&self) -> Vec<&AcceptedEntry> {
         let project = self.project;
         let findings = self.findings();
+        // Only then does an entry without a pair name an operation that has been removed.
+        let has_all_named_operations = !project.is_filtered
+            && self.aborted.is_none()
+            && project.operations().iter().all(|operation| operation.name.is_some());
         let is_outdated = |entry: &&AcceptedEntry| {
             let is_own = |cast: &Cast<'_>| cast.routes() == entry.fingerprint.operations;
             let mut own = self.pairs.iter().filter(|pair| is_own(&pair.baseline.cast)).peekable();
-            let is_in_scope =
-                own.peek().is_some() || !project.is_filtered && self.aborted.is_none();
+            let is_in_scope = own.peek().is_some()
+                || has_all_named_operations && entry.fingerprint.has_named_operations();
             is_in_scope
                 && own.all(PairResult::is_exhausted)
                 && !self.unchecked.iter().any(|(cast, _)| is_own(cast))
