@@ -198,6 +198,12 @@ def record_key_and_port():
 
 
 @scenario
+def named_operations():
+    configure('operations.like.request = "POST /like"')
+    record("/restock", SESSIONS="cookie").expect(0, "the operations in locklab.toml")
+
+
+@scenario
 def only_and_merged():
     steps = "/like order_and_cancel order_and_cancel order_and_cancel"
     run = record(steps, "--json", "--only", "POST /orders/*/cancel", SESSIONS="cookie")

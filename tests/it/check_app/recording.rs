@@ -57,6 +57,12 @@ async fn the_key_record_runs_a_client_with_a_fixed_port() {
 
 #[tokio::test]
 #[ignore = "slow"]
+async fn a_pass_says_that_it_skipped_the_named_operations() {
+    scenario("named_operations").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
 async fn only_selects_a_route_and_equal_requests_are_merged() {
     scenario("only_and_merged").await;
 }

@@ -33,6 +33,8 @@ pub(crate) struct RecordingSettings {
     pub is_lockstep: bool,
     /// The routes to check, or else none.
     pub only: Vec<String>,
+    /// Whether `locklab.toml` has operations, which a recording does not check.
+    pub skips_operations: bool,
     pub secrets: Mutex<Secrets>,
 }
 
@@ -229,6 +231,7 @@ fn sources(args: &CheckAppArgs) -> Result<Sources, String> {
             port: args.record_port,
             is_lockstep: args.lockstep,
             only,
+            skips_operations: !operations.is_empty(),
             secrets: Mutex::default(),
         };
         return Ok(Sources { file, has_file, operations: Vec::new(), recording: Some(recording) });

@@ -198,6 +198,8 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
     );
     unchecked
         .extend(project.serve.is_some().then_some("work that starts over 4 s after the response"));
+    let skips_operations = project.recording.as_ref().is_some_and(|it| it.skips_operations);
+    unchecked.extend(skips_operations.then_some("the operations in locklab.toml (omit --record)"));
     unchecked.push("your production settings");
     add("Not checked", true, Some(unchecked.join(", ")));
     facts
