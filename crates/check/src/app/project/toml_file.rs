@@ -13,7 +13,10 @@ use serde::{
     Deserialize, Deserializer,
     de::{self, IgnoredAny},
 };
-use toml::{Spanned, de::DeTable, de::DeValue};
+use toml::{
+    Spanned,
+    de::{DeString, DeTable, DeValue},
+};
 
 use crate::app::{
     judge::verdict::Verdict,
@@ -91,7 +94,8 @@ pub(super) fn read() -> Result<Option<(ProjectFile, Vec<Operation>)>, String> {
 
 fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
     let locate = |Mistake(span, cause)| toml_text::locate(NAME, text, span.start, &cause);
-    let mut file: ProjectFile = toml_text::parse(NAME, text)?;
+    let mut file: ProjectFile =
+        toml_text::parse(NAME, text).map_err(|error| misplaced_key(text).map_or(error, locate))?;
     let tree =
         DeValue::Table(DeTable::parse(text).map_err(|error| error.to_string())?.into_inner());
     let mut tables: Vec<_> = std::mem::take(&mut file.operations).into_iter().collect();
@@ -102,6 +106,25 @@ fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
         operation(name, table, body).map_err(locate)
     });
     Ok((file, operations.collect::<Result<_, _>>()?))
+}
+
+/// A key of the project that TOML takes for one of an operation, because it follows that table.
+fn misplaced_key(text: &str) -> Option<Mistake> {
+    let is_project_key = |key: &&Spanned<DeString<'_>>| {
+        let key = key.get_ref();
+        let error = toml::from_str::<ProjectFile>(&format!("'{key}' = 0")).err();
+        key.chars().all(|it| it.is_ascii_lowercase() || it == '-')
+            && error.is_none_or(|error| !error.message().starts_with("unknown field"))
+    };
+    let root = DeTable::parse(text).ok()?;
+    let operations = root.get_ref().get("operations")?.get_ref().as_table()?;
+    let tables = operations.values().filter_map(|table| table.get_ref().as_table());
+    let key = tables.flat_map(DeTable::keys).find(is_project_key)?;
+    let cause = format!(
+        "`{}` applies to the whole project, and not to one operation. Move it above the first table",
+        key.get_ref()
+    );
+    Some(Mistake(key.span(), cause))
 }
 
 fn body(tree: &DeValue<'_>, operation: &str) -> Result<Option<Body>, Mistake> {
@@ -317,8 +340,11 @@ mod tests {
             ),
             (
                 "[operations.a]\nrun = 'a'\nserve = 'b'",
-                "line 3: unknown key `serve`, expected one of `run`",
+                "line 3: `serve` applies to the whole project, and not to one operation. Move it",
             ),
+            ("[operations.a]\nrun = 'a'\ndb = 'mysql'", "line 3: `db` applies to the whole"),
+            ("[operations.a]\nrun = 'a'\njobs = 2", "line 3: `jobs` applies to the whole"),
+            ("[operations.a]\nrun = 'a'\nrnu = 'b'", "line 3: unknown key `rnu`, expected one of"),
             ("\n[operations.a]\nprepare = 'a'", "line 2: an operation needs exactly one of"),
             ("[operations.a]\nrequest = 'GET http://a/b'", "line 2: expected a method and a path"),
             (
