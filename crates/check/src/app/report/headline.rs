@@ -304,7 +304,7 @@ fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Cav
         check.findings().iter().any(|(_, finding)| finding.severity == Severity::Accepted);
     let mut line = match (has_accepted, has_allowed) {
         (true, _) if check.project.accepts_all => {
-            format!("{} has every failure of ", accepted::NAME)
+            format!("{} now accepts every failure that was found in ", accepted::NAME)
         }
         (true, _) => "No new failure in ".to_owned(),
         (false, true) => "No failure in ".to_owned(),
