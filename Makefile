@@ -99,6 +99,7 @@ install-check:
 	@scripts/pypi psycopg 'psycopg[binary]==3.3.11'
 	@scripts/pypi pymysql 'PyMySQL[rsa]==1.2.4'
 	@scripts/pypi celery celery==5.5.3
+	@scripts/pypi websockets websockets==17.4
 	@scripts/npm
 
 # The languages, libraries and applications that only the daily tests run.
@@ -114,7 +115,6 @@ install-examples:
 	@scripts/pypi fastapi fastapi==0.169.1
 	@scripts/pypi uvicorn uvicorn==0.58.0
 	@scripts/pypi asyncpg asyncpg==0.32.0
-	@scripts/pypi websockets websockets==17.4
 	@scripts/pypi tooz tooz==9.2.0
 	@scripts/pypi schemathesis schemathesis==4.32.5
 	@ruby -e 'gem "sidekiq"' 2>/dev/null || scripts/need - ruby-sidekiq
