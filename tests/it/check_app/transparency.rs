@@ -104,7 +104,7 @@ while True:
 async fn large_redis_values_pass_through() {
     let script = r#"
 import os, psycopg, redis
-cache = redis.from_url(os.environ["REDIS_URL"])
+cache = redis.from_url(os.environ["REDIS_URL"], socket_timeout=None)
 cache.set("catalog", "a" * (3 << 20))
 assert cache.eval("return #ARGV[1]", 0, "a" * (65 << 20)) == 65 << 20
 psycopg.connect(os.environ["DATABASE_URL"], autocommit=True).execute("UPDATE counters SET n = n + 1")
