@@ -156,9 +156,8 @@ def is_watched(_):
 def has_several_servers(project):
     """Three servers get ports of their own."""
     project.compose("up", "--detach", "--scale", "app=3", LOCKLAB_PORT="8080-8089")
-    ports = [port for port in range(8080, 8090) if ask(f"{port}/strategies")]
-    if len(ports) != 3:
-        raise Failed(f"of three servers, these answer: {ports}")
+    ports = range(8080, 8090)
+    until("three servers answer", lambda: sum(bool(ask(f"{it}/strategies")) for it in ports) == 3)
     return "three servers"
 
 
