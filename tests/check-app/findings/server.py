@@ -32,9 +32,9 @@ INSERT INTO sessions VALUES (1, 'login'), (2, 'login')"""
 BUYER = int(os.environ["BUYER"])
 
 
-def connect():
+def connect(**options):
     if os.environ["DB_CONNECTION"] != "mysql":
-        return psycopg.connect(os.environ["DATABASE_URL"], autocommit=True)
+        return psycopg.connect(os.environ["DATABASE_URL"], autocommit=True, **options)
     names = {"host": "HOST", "user": "USER", "password": "PASSWORD", "database": "NAME"}
     login = {key: os.environ[f"DB_{name}"] for key, name in names.items()}
     return pymysql.connect(port=int(os.environ["DB_PORT"]), autocommit=True, **login)
@@ -280,8 +280,17 @@ def work(db):
 
 
 def session_user(db):
-    """Only a setting names the user, and only user 2 can lose the other one's write."""
     db.execute("SELECT set_config('app.id', %s, false)", [str(BUYER)])
+    pay_out(db)
+
+
+def startup_user(_):
+    with connect(options=f"-c app.id={BUYER}") as connection:
+        pay_out(connection.cursor())
+
+
+def pay_out(db):
+    """Only a setting names the user, and only user 2 can lose the other one's write."""
     user = "current_setting('app.id')::int"
     db.execute(f"UPDATE accounts SET balance = balance + 5 WHERE id = {user} + 1")
     with transaction(db):

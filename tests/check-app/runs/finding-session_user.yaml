@@ -9,14 +9,14 @@ Checked:
       - plan: &25 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps: &26
-        - &31 {slot: A, statement: &2 {Sql: [['UPDATE accounts SET balance = balance + 5 WHERE id = current_setting(''app.id'')::int + 1', []]]}, preamble: [], settings: 5933901298889499070, session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &32 {slot: A, statement: &3 {Sql: [['INSERT INTO totals SELECT id, balance FROM accounts WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [BEGIN], settings: 0, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &33 {slot: A, statement: &4 {Sql: [['UPDATE accounts SET balance = 0 WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [], settings: 0, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &38 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 0, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &34 {slot: B, statement: *2, preamble: [], settings: 16051550881827917579, session: {Sql: 2}, stage: Delivered, reply: &8 {Written: {matched: 0, changed: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &35 {slot: B, statement: *3, preamble: [BEGIN], settings: 0, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &36 {slot: B, statement: *4, preamble: [], settings: 0, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &37 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 0, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &31 {slot: A, statement: &2 {Sql: [['UPDATE accounts SET balance = balance + 5 WHERE id = current_setting(''app.id'')::int + 1', []]]}, preamble: [], settings: 7677105077029876358, session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &32 {slot: A, statement: &3 {Sql: [['INSERT INTO totals SELECT id, balance FROM accounts WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [BEGIN], settings: 1513310147199761705, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &33 {slot: A, statement: &4 {Sql: [['UPDATE accounts SET balance = 0 WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [], settings: 1513310147199761705, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &38 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1513310147199761705, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &34 {slot: B, statement: *2, preamble: [], settings: 3998551480648762443, session: {Sql: 2}, stage: Delivered, reply: &8 {Written: {matched: 0, changed: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: B, statement: *3, preamble: [BEGIN], settings: 1630661197935038366, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &36 {slot: B, statement: *4, preamble: [], settings: 1630661197935038366, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &37 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1630661197935038366, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &27 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
         trace: &28
         - &39 [{id: &13 {actor: A, label: 1266734103, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -32,7 +32,7 @@ Checked:
         endings: &19 {A: &5 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *5}
         logs: {}
         state:
-          clock: {start: 1798613495.882791, length: 0.18204665184020996}
+          clock: {start: 1798625274.7746096, length: 0.24901556968688965}
           changes: &30
           - &20
             table: &6
@@ -60,20 +60,20 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &24 [15360, 15437, 27752, 29899, 33109, 33401, 34829, 38511, 39801, 40555, 40639, 41619, 42565, 42759, 43387, 43663, 44621, 44667, 45057, 45343, 45785, 46611]
+          ports: &24 [12591, 12603, 19123, 29712, 32991, 33247, 33993, 35619, 35849, 36089, 36587, 37319, 37775, 38683, 38881, 39461, 39563, 40089, 41959, 43217, 43921, 46687]
           delay_queues: []
           has_unread_keys: false
       - plan: &41 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps: &42
-        - &47 {slot: B, statement: *2, preamble: [], settings: 16051550881827917579, session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &48 {slot: B, statement: *3, preamble: [BEGIN], settings: 0, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &49 {slot: B, statement: *4, preamble: [], settings: 0, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &54 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 0, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &50 {slot: A, statement: *2, preamble: [], settings: 5933901298889499070, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &51 {slot: A, statement: *3, preamble: [BEGIN], settings: 0, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &52 {slot: A, statement: *4, preamble: [], settings: 0, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &53 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 0, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &47 {slot: B, statement: *2, preamble: [], settings: 3998551480648762443, session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &48 {slot: B, statement: *3, preamble: [BEGIN], settings: 1630661197935038366, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &49 {slot: B, statement: *4, preamble: [], settings: 1630661197935038366, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &54 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1630661197935038366, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &50 {slot: A, statement: *2, preamble: [], settings: 7677105077029876358, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &51 {slot: A, statement: *3, preamble: [BEGIN], settings: 1513310147199761705, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &52 {slot: A, statement: *4, preamble: [], settings: 1513310147199761705, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &53 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1513310147199761705, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &43 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace: &44
         - &55 [{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -89,7 +89,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798613496.0895493, length: 0.18271088600158691}
+          clock: {start: 1798625275.0473728, length: 0.26586294174194336}
           changes: &46
           - *20
           - *21
@@ -116,7 +116,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798613491.646503, length: 0.18657922744750977}
+          clock: {start: 1798625270.5015523, length: 0.18923687934875488}
           changes: *30
           calls: []
           violation: null
@@ -155,7 +155,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798613496.3144226, length: 0.2536194324493408}
+              clock: {start: 1798625275.3669362, length: 0.21679306030273438}
               changes: *30
               calls: []
               violation: null
@@ -180,7 +180,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798613497.2640698, length: 0.17225217819213867}
+            clock: {start: 1798625276.3147428, length: 0.2252204418182373}
             changes: *46
             calls: []
             violation: null
@@ -200,7 +200,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798613497.463394, length: 0.1890246868133545}
+            clock: {start: 1798625276.5807724, length: 0.27654004096984863}
             changes: *30
             calls: []
             violation: null
@@ -237,7 +237,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798613496.966799, length: 0.26371121406555176}
+              clock: {start: 1798625275.9620414, length: 0.30313920974731445}
               changes: &63
               - *20
               - *21
@@ -264,7 +264,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798613497.676331, length: 0.19573593139648438}
+              clock: {start: 1798625276.8884807, length: 0.2583954334259033}
               changes: *63
               calls: []
               violation: null
@@ -296,7 +296,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798613497.8954842, length: 0.182356595993042}
+              clock: {start: 1798625277.211598, length: 0.3098742961883545}
               changes: *46
               calls: []
               violation: null
@@ -338,7 +338,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798613498.3348792, length: 0.1812000274658203}
+              clock: {start: 1798625277.8701172, length: 0.26549363136291504}
               changes: *30
               calls: []
               violation: null
@@ -363,7 +363,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798613498.7627704, length: 0.2614738941192627}
+            clock: {start: 1798625278.515808, length: 0.19659113883972168}
             changes: *30
             calls: []
             violation: null
@@ -383,7 +383,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798613499.0868478, length: 0.19325780868530273}
+            clock: {start: 1798625278.7389946, length: 0.2577369213104248}
             changes: *46
             calls: []
             violation: null
@@ -408,7 +408,7 @@ Checked:
           endings: &77 {A: *5}
           logs: {}
           state:
-            clock: {start: 1798613503.2197485, length: 0.06606030464172363}
+            clock: {start: 1798625284.3866296, length: 0.1344919204711914}
             changes: &78
             - *20
             - *21
@@ -435,7 +435,7 @@ Checked:
           endings: *77
           logs: {}
           state:
-            clock: {start: 1798613503.3067186, length: 0.0688467025756836}
+            clock: {start: 1798625284.5439398, length: 0.1050102710723877}
             changes: *78
             calls: []
             violation: null
@@ -459,7 +459,7 @@ Checked:
           endings: &84 {B: *5}
           logs: {}
           state:
-            clock: {start: 1798613503.8021479, length: 0.08139681816101074}
+            clock: {start: 1798625285.1411154, length: 0.139479398727417}
             changes: &85
             - *57
             - *22
@@ -482,7 +482,7 @@ Checked:
           endings: *84
           logs: {}
           state:
-            clock: {start: 1798613503.904126, length: 0.07188677787780762}
+            clock: {start: 1798625285.322048, length: 0.10154271125793457}
             changes: *85
             calls: []
             violation: null
@@ -497,8 +497,10 @@ Checked:
       - window_end: UPDATE accounts SET balance = 0 WHERE id = current_setting('app.id')::int
         sources:
           was_tried: true
-          traces: [[*10, [&87 {file: server.py, line: 288, function: session_user, is_package: false}, &86 {file: server.py, line: 298, function: do_POST, is_package: false}]], [*11, [&88 {file: server.py, line: 289, function: session_user, is_package: false}, *86]]]
-          naming_table: [[1407709646, *87], [3922283076, *88]]
+          traces:
+          - [*10, [&88 {file: server.py, line: 297, function: pay_out, is_package: false}, &86 {file: server.py, line: 284, function: session_user, is_package: false}, &87 {file: server.py, line: 307, function: do_POST, is_package: false}]]
+          - [*11, [&89 {file: server.py, line: 298, function: pay_out, is_package: false}, *86, *87]]
+          naming_table: [[1407709646, *88], [3922283076, *89]]
         fix: {Tried: [Serializable, {Partial: leftover}]}
     - [order, 6, {window_end: null, sources: {was_tried: false, traces: [], naming_table: []}, fix: Untried}]
   unchecked: []

@@ -13,6 +13,7 @@ mod postgres_messages;
 pub(crate) mod public_relay;
 mod redis;
 mod session;
+mod session_settings;
 mod smtp;
 mod socket;
 pub(crate) mod socket_owner;

@@ -63,7 +63,7 @@ pub(crate) fn restart_reason(first: &Run, later: &Run) -> String {
     }
 }
 
-/// Whether swapping the two operations changes no statement, no setting and no value, except for
+/// Whether swapping the two operations changes no statement, login, setting or value, except for
 /// the values that also differ between `forward` and its `repeat`.
 pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool {
     fn words(step: &Step) -> Vec<&str> {
@@ -74,6 +74,8 @@ pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool 
         texts.flat_map(|it| it.split(|it: char| !it.is_alphanumeric())).collect()
     }
     let is_same = |[own, again, swapped]: [&Step; 3]| {
+        // Only the first run may have had to open and set up its connection.
+        let has_same_settings = [own.settings, again.settings].contains(&swapped.settings);
         let [own_words, again, other] = [own, again, swapped].map(words);
         let differs_only_by_chance = || {
             other.len() == own_words.len()
@@ -87,7 +89,8 @@ pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool 
         let is_cut = own.statement.kind < Kind::Redis
             && own.statement.clauses.filter_values.iter().any(|value| value.ends_with('…'));
         own.statement.label() == swapped.statement.label()
-            && (own.settings, own.database) == (swapped.settings, swapped.database)
+            && has_same_settings
+            && own.database == swapped.database
             && !is_cut
             && (own_words.len() != again.len() || differs_only_by_chance())
     };

@@ -110,6 +110,7 @@ impl Relay<'_> {
 
     /// Forwards packets both ways, until the server accepts or rejects the client.
     async fn authenticate(&mut self, login: &[u8]) -> Result<(), Closed> {
+        self.session.settings.add_login(packets::user(login));
         self.server.send(login).await;
         loop {
             tokio::select! {

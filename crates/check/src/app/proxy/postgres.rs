@@ -119,7 +119,9 @@ impl Relay<'_> {
             self.session.gate.record_refused_plaintext();
             return Ok(());
         }
-        self.server.send(&startup?).await;
+        let startup = startup?;
+        self.session.settings.add_login(messages::startup_parameters(&startup));
+        self.server.send(&startup).await;
         loop {
             let response = self.server.next(message_length).await?;
             self.client.send(&response).await;

@@ -1,6 +1,9 @@
 //! Parses the messages of PostgreSQL's protocol that tell what a statement is and what it did.
 
-use std::{collections::HashMap, mem};
+use std::{
+    collections::{BTreeMap, HashMap},
+    iter, mem,
+};
 
 use super::socket::PREPARED_MAX;
 use crate::app::statement::reply::{Conflict, Reply, literal};
@@ -23,6 +26,16 @@ pub(crate) fn startup_length(buffer: &[u8]) -> Option<usize> {
 /// Whether a first message is `SSLRequest` or `GSSENCRequest`.
 pub(super) fn requests_encryption(message: &[u8]) -> bool {
     matches!(message, [0, 0, 0, 8, 4, 210, 22, 47 | 48])
+}
+
+/// The user, the database and the settings in a `StartupMessage`. The application's name is left
+/// out, because it often has a process id or a port.
+pub(super) fn startup_parameters(message: &[u8]) -> BTreeMap<String, String> {
+    // They follow the length and the protocol version.
+    let mut fields = Fields(message.get(8..).unwrap_or_default());
+    iter::from_fn(|| Some((fields.string()?, fields.string()?)))
+        .filter(|(name, _)| name != "application_name")
+        .collect()
 }
 
 pub(super) fn message(tag: u8, body: &[u8]) -> Vec<u8> {
@@ -266,6 +279,12 @@ mod tests {
         let values =
             b"p\0s\0\0\x01\0\x01\0\x03\0\0\0\x04\0\0\x01\0\xff\xff\xff\xff\0\0\0\x02hi\0\0";
         [message(b'P', b"s\0SELECT $1\0\0\0"), message(b'B', values), message(b'E', b"p\0\0\0\0\0")]
+    }
+
+    #[test]
+    fn startup_parameters_lack_the_name_of_the_application() {
+        let startup = b"\0\0\0\x2d\0\x03\0\0application_name\0puma:4001\0user\0ann\0\0";
+        assert_eq!(startup_parameters(startup), [("user".to_owned(), "ann".to_owned())].into());
     }
 
     #[test]

@@ -1,17 +1,15 @@
 //! One connection through a proxy, and how its statements pass the gate.
 
-use std::{
-    hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
-    mem,
-    net::SocketAddr,
-    sync::Arc,
-};
+use std::{mem, net::SocketAddr, sync::Arc};
 
 use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        proxy::gate::{Admission, Gate, Queues, Rewrite, Ticket},
+        proxy::{
+            gate::{Admission, Gate, Queues, Rewrite, Ticket},
+            session_settings::SessionSettings,
+        },
         run::{
             ids::Slot,
             step::{SessionId, Stage, Step, StepIndex, Tampering},
@@ -44,8 +42,7 @@ pub(crate) struct Session {
     /// Whether it may have taken an advisory lock since its last reset.
     may_have_lock: bool,
     preamble: Vec<String>,
-    /// [`Step::settings`] of the next step.
-    settings: u64,
+    pub(super) settings: SessionSettings,
     /// The step in progress.
     step: Option<Ticket<StepIndex>>,
     /// The label of the statement in progress, if that is in the idle log.
@@ -73,7 +70,7 @@ impl Session {
             is_blocked: false,
             may_have_lock: false,
             preamble: Vec::new(),
-            settings: 0,
+            settings: SessionSettings::default(),
             step: None,
             idle_label: None,
             is_claim: false,
@@ -137,8 +134,7 @@ impl Session {
                 || statement.footprint.is_unknown;
         }
         if statement.facts.is_setting && statement.kind <= Kind::Begin {
-            self.settings = BuildHasherDefault::<DefaultHasher>::new()
-                .hash_one((self.settings, &statement.full_text));
+            self.settings.add_statement(&statement.full_text);
         }
         match statement.kind {
             Kind::Begin if self.preamble.len() < PREAMBLE_MAX => {
@@ -165,7 +161,7 @@ impl Session {
             slot,
             statement,
             preamble: mem::take(&mut self.preamble),
-            settings: mem::take(&mut self.settings),
+            settings: self.settings.next_hash(),
             session: self.id,
             stage: Stage::Held,
             reply: Reply::default(),

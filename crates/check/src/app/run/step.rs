@@ -71,7 +71,7 @@ pub(crate) struct Step {
     pub statement: Statement,
     /// The statements that opened its transaction, if it is the first of it.
     pub preamble: Vec<String>,
-    /// A hash of the settings that its session has changed since the previous step, or else 0.
+    /// A hash of its session's login and settings.
     #[serde(default)]
     pub settings: u64,
     pub session: Option<SessionId>,
