@@ -3,6 +3,7 @@
 use std::{
     collections::{BTreeSet, HashSet},
     mem,
+    ops::Range,
 };
 
 use base64::prelude::{BASE64_STANDARD, Engine};
@@ -34,6 +35,19 @@ const SECRET_NAMES: [&str; 11] = [
     "secret",
     "token",
     "xsrf",
+];
+/// How the usual password hashes begin. Whoever has one can guess the password offline.
+const HASH_PREFIXES: [&str; 10] = [
+    "$2a$",
+    "$2b$",
+    "$2y$",
+    "argon2i$",
+    "argon2id$",
+    "pbkdf2-sha",
+    "pbkdf2:sha",
+    "pbkdf2_sha",
+    "scrypt$",
+    "scrypt:",
 ];
 const MASK: &str = "***";
 
@@ -175,6 +189,7 @@ impl Secrets {
                 is_hidden[start..end].fill(true);
             }
         }
+        password_hashes(text).for_each(|range| is_hidden[range].fill(true));
         let mut masked = String::new();
         let mut was_hidden = false;
         for (index, character) in text.char_indices() {
@@ -186,6 +201,17 @@ impl Secrets {
         }
         masked
     }
+}
+
+/// Where a text has password hashes, without the name of their algorithm.
+fn password_hashes(text: &str) -> impl Iterator<Item = Range<usize>> {
+    let prefixes = HASH_PREFIXES.iter().flat_map(|prefix| text.match_indices(prefix));
+    prefixes.filter_map(|(start, prefix)| {
+        let last = start + prefix.len() - 1;
+        let is_part = |it: char| it.is_ascii_alphanumeric() || "$./+=,:".contains(it);
+        let hash = text[last..].split(|it| !is_part(it)).next()?.trim_end_matches([',', '.']);
+        Some(last + hash.find(['$', ':'])? + 1..last + hash.len())
+    })
 }
 
 fn is_secret_name(name: &str) -> bool {
@@ -226,6 +252,19 @@ mod tests {
         );
         let text = "query-0001 's:cookie-00…' hunter2 'form 0003!' bearer-0004 json-0005 part-0006 en ordinary text";
         assert_eq!(secrets.mask(text), "*** '***…' *** '***' *** *** *** en ordinary text");
+    }
+
+    #[test]
+    fn a_password_hash_shows_only_its_algorithm() {
+        for (text, masked) in [
+            ("password=pbkdf2_sha256$870000$Zk3$a+b/c=, id=1", "password=pbkdf2_sha256$***, id=1"),
+            ("VALUES ('$2y$12$N9qo8uLO./ickg…', $2)", "VALUES ('$2y$***…', $2)"),
+            ("is $argon2id$v=19$m=65536,t=3,p=4$c29t$RdesA.", "is $argon2id$***."),
+            ("'scrypt:32768:8:1$Ab1$9f'", "'scrypt:***'"),
+            ("algorithm=pbkdf2_sha256, price=$2", "algorithm=pbkdf2_sha256, price=$2"),
+        ] {
+            assert_eq!(Secrets::default().mask(text), masked);
+        }
     }
 
     #[test]
