@@ -213,7 +213,7 @@ impl Writer {
             return false;
         }
         if let Some(fix) = &finding.fix {
-            let guide = finding.guide.map(|it| format!(" See {it}.")).unwrap_or_default();
+            let guide = finding.guide.map(|it| format!(" See Locklab's {it}.")).unwrap_or_default();
             self.paragraph(0, &format!("{}: {}{guide}", fix.status, fix.text), Style::new().bold());
         }
         ignore.iter().filter(|_| !is_ignore_first).for_each(|it| self.verbatim(it));
