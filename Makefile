@@ -77,6 +77,7 @@ install-test: install-backends install-browser
 	@scripts/need curl curl
 	@scripts/need jq jq
 	@scripts/need ps procps
+	@scripts/need git git
 	@scripts/pypi redis redis==8.1.0
 	@scripts/pypi redlock redlock-py==1.0.8
 	@scripts/pypi kazoo kazoo==2.11.0
