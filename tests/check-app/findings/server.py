@@ -298,6 +298,14 @@ def pay_out(db):
         db.execute(f"UPDATE accounts SET balance = 0 WHERE id = {user}")
 
 
+def receipt(db):
+    """Correct: a second run adds no row, although each first run gets another id."""
+    with transaction(db):
+        db.execute("UPDATE posts SET state = 'sent' WHERE id = 1 AND state = 'paid'")
+        if db.rowcount:
+            db.execute("INSERT INTO tags (name) VALUES ('receipt')")
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         with open(os.environ.get("REQUEST_LOG", os.devnull), "a") as log:

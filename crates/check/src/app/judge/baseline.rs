@@ -127,6 +127,19 @@ impl<'a> Baseline<'a> {
         self.judge.references.iter().any(|reference| reference.pattern.has_time())
     }
 
+    /// The serial orders that could match a run if their generated values were known.
+    pub(crate) fn unlearned_orders(&self, run: &Run) -> Vec<Plan> {
+        let mut plans = self.judge.unlearned(&run.outcome);
+        // The operation that was paused mostly ends last.
+        plans.sort_by_key(|plan| plan.order.first() == run.plan.order.first());
+        // A retry is compared with one run, whichever of its two attempts succeed.
+        if self.cast.is_retry && run.plan.pauses.is_empty() {
+            let compared = self.harms(run).into_iter().map(|harm| harm.nearest);
+            plans.splice(..0, compared.filter(|plan| self.judge.has_single_sample(plan)));
+        }
+        plans
+    }
+
     /// The serial orders that have not run yet, and that could end as this run did.
     pub(crate) fn missing_orders(&self, run: &Run) -> Vec<Plan> {
         let Self { cast, .. } = self;

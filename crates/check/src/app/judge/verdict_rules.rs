@@ -162,13 +162,17 @@ impl Judge {
         if let Some(any) = self.references.first().filter(|_| self.peers(outcome).next().is_none())
         {
             let Harm { nearest, differences, .. } = self.nearest(Verdict::Race, outcome, any);
-            let is_new =
-                self.references.iter().any(|it| it.plan == nearest && it.samples.len() < 2);
-            plans.extend(
-                (is_new && differences.iter().any(Difference::is_in_key)).then_some(nearest),
-            );
+            let may_be_id =
+                self.has_single_sample(&nearest) && differences.iter().any(Difference::is_in_key);
+            plans.extend(may_be_id.then_some(nearest));
         }
         plans
+    }
+
+    /// Whether an outcome of this order has occurred once, so that its generated values look like
+    /// constants.
+    pub(crate) fn has_single_sample(&self, plan: &Plan) -> bool {
+        self.references.iter().any(|it| it.plan == *plan && it.samples.len() < 2)
     }
 
     /// The serial orders in which the same operations succeed.

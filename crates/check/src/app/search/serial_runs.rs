@@ -105,9 +105,7 @@ pub(super) async fn complete(
     while !baseline.harms(run).is_empty()
         || !baseline.judge.unusual_messages(&run.outcome).is_empty()
     {
-        let mut unlearned = baseline.judge.unlearned(&run.outcome);
-        // The operation that was paused mostly ends last.
-        unlearned.sort_by_key(|plan| plan.order.first() == run.plan.order.first());
+        let unlearned = baseline.unlearned_orders(run);
         let is_unmatched =
             baseline.judge.matching(&run.outcome).is_empty() && !run.plan.pauses.is_empty();
         let missing = if is_unmatched { baseline.missing_orders(run) } else { Vec::new() };
