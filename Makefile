@@ -1,6 +1,6 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all servers binary build test-build test test-slow test-current test-all \
-  test-required test-exhaustive test-variants test-checkers test-client-cases test-other-cases case record-case \
+  test-required test-exhaustive test-variants test-check test-check-app test-checkers test-client-cases test-other-cases case record-case \
   test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
@@ -174,10 +174,11 @@ build: install-build ## build target/release/locklab with all features, which et
 run-all:
 	$(MAKE) run EMBED=all
 servers: install-servers
+test-checkers: test-check test-check-app
 
 # The timeout keeps a test binary from hanging forever.
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
-EXHAUSTIVE := test-variants test-checkers test-client-cases test-other-cases
+EXHAUSTIVE := test-variants test-check test-check-app test-client-cases test-other-cases
 test test-slow test-required $(EXHAUSTIVE): export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
 
 # Also makes target/debug/locklab. `cargo build` would compile the dependencies again, with fewer features.
@@ -199,13 +200,14 @@ test-required: install-test-all ## run the slow tests that every change must pas
 
 test-exhaustive: $(EXHAUSTIVE) ## run the daily tests: more seeds, libraries and variants
 
-# Four parts, so that each takes less than the 40 minutes of scripts/deadline.
+# Five parts, so that each takes less than the 40 minutes of scripts/deadline.
 $(EXHAUSTIVE): install-test-all install-examples
 IGNORED := cargo test --quiet --locked --workspace --no-fail-fast --tests -- --ignored
 test-variants:
 	$(IGNORED) exhaustive_ --skip check:: --skip check_app::
-test-checkers:
-	$(IGNORED) --exact $$($(IGNORED) --list exhaustive_ --skip check_app::cases:: | sed -n 's/^\(check.*\): test$$/\1/p')
+# A module's name is the name of its target, in snake case.
+test-check test-check-app:
+	$(IGNORED) --exact $$($(IGNORED) --list exhaustive_ --skip check_app::cases:: | sed -n 's/^\($(subst -,_,$(@:test-%=%))::.*\): test$$/\1/p')
 test-client-cases:
 	$(IGNORED) check_app::cases::exhaustive_clients
 test-other-cases:

@@ -48,8 +48,8 @@ jobs:
       fail-fast: false
       matrix:
         stage:
-          [test-slow, test-variants, test-checkers, test-client-cases, test-other-cases, test-nemesis, test-current,
-           compose-check, lint-features, bench-real-bugs, bare-machine]
+          [test-slow, test-variants, test-check, test-check-app, test-client-cases, test-other-cases, test-nemesis,
+           test-current, compose-check, lint-features, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     # The stage's 40 minutes, and the build before it.
     timeout-minutes: 60
