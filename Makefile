@@ -205,9 +205,12 @@ $(EXHAUSTIVE): install-test-all install-examples
 IGNORED := cargo test --quiet --locked --workspace --no-fail-fast --tests -- --ignored
 test-variants:
 	$(IGNORED) exhaustive_ --skip check:: --skip check_app::
-# A module's name is the name of its target, in snake case.
-test-check test-check-app:
-	$(IGNORED) --exact $$($(IGNORED) --list exhaustive_ --skip check_app::cases:: | sed -n 's/^\($(subst -,_,$(@:test-%=%))::.*\): test$$/\1/p')
+# Runs those of one module, without its cases.
+EXHAUSTIVE_IN = $(IGNORED) --exact $$($(IGNORED) --list exhaustive_ --skip check_app::cases:: | sed -n 's/^\($(1)::.*\): test$$/\1/p')
+test-check:
+	$(call EXHAUSTIVE_IN,check)
+test-check-app:
+	$(call EXHAUSTIVE_IN,check_app)
 test-client-cases:
 	$(IGNORED) check_app::cases::exhaustive_clients
 test-other-cases:
