@@ -45,8 +45,9 @@ use crate::{
 /// How often a replayed schedule must pass: usually, and if the order of statements varies.
 const REPLAY_PASSES: usize = 2;
 const VARYING_REPLAY_PASSES: usize = 30;
-/// How often each single pause runs if the order of statements varies.
-const VARYING_ROUNDS: usize = 5;
+/// How often each single pause runs if the order of statements varies. A harm that needs one of two
+/// orders is then missed once in 4,096 checks.
+const VARYING_ROUNDS: usize = 12;
 
 /// Receives each failure as soon as it is confirmed.
 pub(crate) type Announce<'a> = &'a dyn Fn(&Finding, &Cast<'_>);
