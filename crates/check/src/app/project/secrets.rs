@@ -36,7 +36,7 @@ const SECRET_NAMES: [&str; 11] = [
     "token",
     "xsrf",
 ];
-/// How the usual password hashes begin. Whoever has one can guess the password offline.
+/// How the usual password hashes begin. A leaked hash allows an offline attack on the password.
 const HASH_PREFIXES: [&str; 10] = [
     "$2a$",
     "$2b$",
