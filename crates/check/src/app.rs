@@ -17,16 +17,17 @@
 
 mod diagnosis;
 mod judge;
+mod model;
 mod project;
 mod proxy;
 mod recording;
 #[cfg(test)]
 mod reference;
 mod report;
+mod results;
 mod run;
 mod search;
 mod stages;
-mod statement;
 mod testbed;
 mod waits;
 
@@ -38,10 +39,11 @@ use tokio_util::sync::CancellationToken;
 
 use self::{
     diagnosis::explanation::Anomaly,
-    judge::verdict::Verdict,
+    model::verdict::Verdict,
+    project::settings::Isolation,
     search::saved_runs::SavedCheck,
     stages::with_outside_servers,
-    testbed::isolation::{self, Isolation, failure::Failure},
+    testbed::isolation::{self, failure::Failure},
 };
 pub use self::{
     project::{

@@ -44,6 +44,31 @@ fn no_import_cycles() {
 
 /// What two test files share belongs in `support`, which has no tests itself.
 #[test]
+fn imports_between_the_folders_of_check_app_run_downward() {
+    // Each side from the bottom up. A folder imports only those before it on one of its sides.
+    let sides =
+        [["proxy", "testbed", "run"].as_slice(), &["judge", "diagnosis", "results", "report"]];
+    let sides = sides.map(|side| {
+        [&["model", "waits", "project"], side, &["recording", "search", "stages", "reference"]]
+            .concat()
+    });
+    let folder = |file: &str| {
+        Some(file.strip_prefix("crates/check/src/app/")?.split(['/', '.']).next()?.to_owned())
+    };
+    let mut checked = 0;
+    for (file, imported) in imports::imports(&sources()) {
+        let Some(own) = folder(&file) else { continue };
+        for other in imported.iter().filter_map(|file| folder(file)) {
+            let is_below =
+                |side: &Vec<&str>| side.iter().skip_while(|it| **it != other).any(|it| *it == own);
+            assert!(sides.iter().any(is_below), "{file} must not import from {other}");
+            checked += 1;
+        }
+    }
+    assert!(checked > 100, "only {checked} imports were found");
+}
+
+#[test]
 fn no_test_file_imports_another() {
     let as_source = |(name, text): (String, String)| {
         (name.replace("tests/it/", "src/").replace("/mod.rs", ".rs"), text)

@@ -12,6 +12,5 @@ mod locks;
 mod overlap;
 pub(crate) mod source_files;
 pub(crate) mod source_lines;
-pub(crate) mod stack_trace;
 mod stale_read;
 mod timeline;

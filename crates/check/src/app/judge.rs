@@ -11,7 +11,7 @@ mod interleaving;
 pub(crate) mod observation;
 pub(crate) mod outcome;
 pub(crate) mod repeatability;
+pub(crate) mod stack_trace;
 pub(crate) mod success;
-pub(crate) mod verdict;
 pub(crate) mod verdict_rules;
 pub(crate) mod worker_names;

@@ -1,12 +1,14 @@
 //! What the user asks for: the flags, `locklab.toml`, and the commands that write a first project.
 
 pub(crate) mod accepted;
+pub(crate) mod cast;
 pub(crate) mod cli_flags;
 pub(crate) mod dotenv;
 pub(crate) mod example;
 pub(crate) mod ignored_data;
 pub(crate) mod init;
 pub(crate) mod operation;
+pub(crate) mod prerequisites;
 pub(crate) mod rails_databases;
 pub(crate) mod recorded_request;
 mod request_body;
@@ -14,6 +16,7 @@ pub(crate) mod request_template;
 mod secrets;
 pub(crate) mod server_url;
 pub(crate) mod settings;
+pub(crate) mod stub_reply;
 pub(crate) mod text_file;
 pub(crate) mod toml_file;
 mod toml_text;

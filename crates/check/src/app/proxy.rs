@@ -29,13 +29,13 @@ use tokio::{
     task::JoinSet,
 };
 
-use self::{socket::Peer, stub::StubReply};
+use self::socket::Peer;
+use crate::app::project::stub_reply::StubReply;
 use crate::{
     app::{
+        model::{ids::Slot, statement::dialect::Dialect},
+        project::prerequisites::{self, Package},
         proxy::{gate::Gate, session::Session},
-        run::ids::Slot,
-        statement::dialect::Dialect,
-        testbed::prerequisites::{self, Package},
     },
     engine::{inconclusive::Measured, resp::Closed},
 };

@@ -8,4 +8,3 @@ mod relayed_request;
 mod routes;
 mod row_use;
 pub(crate) mod selection;
-pub(crate) mod summary;

@@ -1,8 +1,7 @@
 //! Generates `docs/check-app-reference.md`, and fails if that page is out of date. A new flag, key,
 //! variable, verdict, anomaly, gap or excuse cannot be left out of it.
 
-use std::iter;
-use std::{collections::BTreeMap, env, fs, net::SocketAddr};
+use std::{collections::BTreeMap, env, fs, iter, net::SocketAddr};
 
 use clap::{Args, Command, ValueEnum};
 use serde::Serialize;
@@ -10,13 +9,10 @@ use strum::VariantArray;
 
 use crate::app::{
     diagnosis::explanation::Anomaly,
-    judge::{excuse::Excuse, gap::Gap, verdict::Verdict},
+    judge::{excuse::Excuse, gap::Gap},
+    model::{login::Login, statement::dialect::Dialect, verdict::Verdict},
     project::{cli_flags::CheckAppArgs, toml_file::ProjectFile},
-    statement::dialect::Dialect,
-    testbed::{
-        database::login::Login,
-        environment::{Addresses, Environment},
-    },
+    testbed::environment::{Addresses, Environment},
 };
 
 const PAGE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/check-app-reference.md");

@@ -3,14 +3,15 @@
 
 mod confirmation;
 pub(crate) mod explorer;
-pub(crate) mod findings;
 mod fix_trial;
 mod follow_up;
 mod measurement;
 pub(crate) mod pairs;
 mod replay_pass;
+mod runs;
 pub(crate) mod saved_runs;
 mod schedules;
 mod serial_runs;
+mod source_probe;
 mod sweep;
 mod turns;

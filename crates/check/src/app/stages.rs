@@ -11,20 +11,17 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{
     app::{
-        judge::verdict::Severity,
+        model::{ids::Slot, verdict::Severity},
         project::{
             accepted::{self, Fingerprint},
+            cast::Cast,
             settings::Project,
         },
         proxy::public_relay::PublicRelay,
         recording::clients,
         report::{document::AppReport, finding_title},
-        run::{cast::Cast, ids::Slot},
-        search::{
-            findings::{CheckResult, Finding},
-            pairs::Check,
-            saved_runs::SavedCheck,
-        },
+        results::{check_result::CheckResult, finding::Finding},
+        search::{pairs::Check, saved_runs::SavedCheck},
         testbed::{
             context::Context, database::external::ExternalServer, files::Files, isolation,
             public_port,

@@ -9,7 +9,6 @@ pub(crate) mod environment;
 pub(crate) mod exit_code_probe;
 pub(crate) mod files;
 pub(crate) mod isolation;
-pub(crate) mod prerequisites;
 pub(crate) mod public_port;
 mod redis_seed;
 mod seed;

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use parking_lot::Mutex;
 use tokio::time::Duration;
 
-use crate::app::statement::parsed::Label;
+use crate::app::model::statement::parsed::Label;
 
 /// A process runs one check, so this is global.
 static MISSED: Mutex<Option<Duration>> = Mutex::new(None);

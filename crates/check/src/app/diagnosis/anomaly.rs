@@ -18,16 +18,16 @@ use crate::app::{
             record::Source,
         },
         gravity::Gravity,
-        verdict::Verdict,
+        outcome::Run,
         verdict_rules::Harm,
     },
-    run::{
-        history::Run,
+    model::{
         ids::{Role, Slot},
+        statement::sql_facts::{Kind, Verb},
         step::{StepIndex, Tampering},
+        table,
+        verdict::Verdict,
     },
-    statement::sql_facts::{Kind, Verb},
-    testbed::database::table,
 };
 
 /// Without an anomaly, the most steps of each actor that are shown.
@@ -130,7 +130,7 @@ fn unexplained(
 ) -> (Vec<StepIndex>, BTreeSet<StepIndex>) {
     let is_ignored = |step: StepIndex| {
         let tables = &timeline[step].statement.tables;
-        !tables.is_empty() && tables.iter().all(|table| baseline.ignored.has_word(table))
+        !tables.is_empty() && tables.iter().all(|table| baseline.observer.ignored.has_word(table))
     };
     let paused = timeline.paused();
     let opener = paused.and_then(|paused| timeline.before(paused).rfind(|step| !is_ignored(*step)));

@@ -7,7 +7,7 @@ use crate::app::{
         timeline::Timeline,
     },
     judge::baseline::Baseline,
-    run::step::StepIndex,
+    model::step::StepIndex,
 };
 
 /// A cycle, with what is needed to read it.

@@ -10,10 +10,12 @@ use crate::app::{
         stale_read,
         timeline::Timeline,
     },
-    run::step::StepIndex,
-    statement::{
-        reply::{Conflict, Reply},
-        sql_facts::{Aggregate, Kind},
+    model::{
+        statement::{
+            reply::{Conflict, Reply},
+            sql_facts::{Aggregate, Kind},
+        },
+        step::StepIndex,
     },
 };
 

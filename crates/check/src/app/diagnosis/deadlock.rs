@@ -5,8 +5,11 @@ use crate::app::{
         explanation::{Anomaly, Explanation},
         timeline::Timeline,
     },
-    run::{history::Event, step::StepIndex},
-    statement::{parsed::Statement, reply::Conflict, sql_facts::Kind},
+    model::{
+        history::Event,
+        statement::{parsed::Statement, reply::Conflict, sql_facts::Kind},
+        step::StepIndex,
+    },
 };
 
 const RETRY: &str = "Also retry a transaction that fails with a deadlock.";

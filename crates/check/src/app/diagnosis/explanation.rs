@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::app::{
-    judge::verdict::Verdict,
-    run::step::StepIndex,
+use crate::app::model::{
     statement::{parsed::Label, reply::Conflict},
+    step::StepIndex,
+    verdict::Verdict,
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display, strum::VariantArray)]

@@ -3,13 +3,12 @@
 use crate::{
     app::{
         diagnosis::anomaly::Diagnosis,
-        judge::{comparison::record::Source, verdict_rules::Harm},
-        project::accepted::Fingerprint,
-        run::{cast::Cast, history::Run},
-        statement::{
+        judge::{comparison::record::Source, outcome::Run, verdict_rules::Harm},
+        model::statement::{
             parsed::Statement,
             reply::{Conflict, Reply},
         },
+        project::{accepted::Fingerprint, cast::Cast},
     },
     engine::text::shorten,
 };

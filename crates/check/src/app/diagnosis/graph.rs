@@ -18,11 +18,11 @@ use crate::app::{
         timeline::{Time, Timeline},
     },
     judge::{baseline::Baseline, gravity},
-    run::{
+    model::{
         ids::Role,
+        statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
         step::{Step, StepIndex},
     },
-    statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
 };
 
 /// The most steps that are connected, and the most edges that are combined into cycles.
@@ -95,7 +95,7 @@ impl<'a> Graph<'a> {
             *kind >= Kind::Read
                 && !is_library
                 && (tables.is_empty()
-                    || !tables.iter().all(|table| baseline.ignored.has_word(table)))
+                    || !tables.iter().all(|table| baseline.observer.ignored.has_word(table)))
         };
         let node = |index: StepIndex| {
             let step = &timeline[index];

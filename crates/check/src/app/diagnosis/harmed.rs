@@ -12,9 +12,11 @@ use crate::app::{
         gravity,
         verdict_rules::Harm,
     },
-    run::step::{Step, StepIndex},
-    statement::sql_facts::Verb,
-    testbed::database::table,
+    model::{
+        statement::sql_facts::Verb,
+        step::{Step, StepIndex},
+        table,
+    },
 };
 
 pub(super) struct Harmed {

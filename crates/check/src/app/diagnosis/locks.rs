@@ -6,10 +6,12 @@ use crate::app::{
         explanation::{Anomaly, Explanation},
         timeline::Timeline,
     },
-    run::step::{Step, StepIndex},
-    statement::{
-        parsed::Statement,
-        sql_facts::{IfLocked, Kind, Lock},
+    model::{
+        statement::{
+            parsed::Statement,
+            sql_facts::{IfLocked, Kind, Lock},
+        },
+        step::{Step, StepIndex},
     },
 };
 

@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use crate::{
-    app::{
-        run::step::Step,
+    app::model::{
         statement::{
             parsed::Statement,
             reply::{Conflict, Reply},
             sql_facts::{Interior, Kind},
         },
+        step::Step,
     },
     engine::redis_command::KeyId,
 };

@@ -5,7 +5,7 @@ use std::{fs, path::Path};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    app::{diagnosis::stack_trace::Frame, project::text_file},
+    app::{judge::stack_trace::Frame, project::text_file},
     engine::text::shorten,
 };
 
@@ -45,7 +45,7 @@ pub(crate) struct SourceLine {
 }
 
 /// `None` for a frame of infrastructure, and for a file that does not exist.
-pub(super) fn source_line(frame: &Frame) -> Option<SourceLine> {
+pub(crate) fn source_line(frame: &Frame) -> Option<SourceLine> {
     let root = fs::canonicalize(".").unwrap_or_default();
     let (file, is_package) = locate(&frame.file, &root)?;
     Some(SourceLine {

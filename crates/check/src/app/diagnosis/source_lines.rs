@@ -1,38 +1,15 @@
-//! Finds the line of code that sent a statement, without instrumentation: a replay answers the
-//! statement with an error, and the application's own stack trace names the line.
+//! Chooses from the stack trace of a statement the lines that a report shows.
 
-use std::{
-    collections::{BTreeMap, BTreeSet},
-    fs::{self, File},
-    io::{Read, Seek, SeekFrom},
-    path::{Path, PathBuf},
-};
+use std::path::Path;
 
 use serde::{Deserialize, Serialize};
 
-use crate::{
-    app::{
-        diagnosis::{
-            source_files::{SourceLine, source_line},
-            stack_trace,
-        },
-        proxy::gate::REJECTION,
-        run::{
-            actors::Conditions,
-            cast::Cast,
-            history::Run,
-            plan::{Fault, FaultKind, Pause},
-            runner::Runner,
-            step::StepIndex,
-        },
-        statement::parsed::Label,
-    },
-    engine::inconclusive::Measured,
+use crate::app::{
+    diagnosis::source_files::SourceLine,
+    judge::outcome::Run,
+    model::{plan::Pause, statement::parsed::Label, step::StepIndex},
 };
 
-/// Where Rails, Laravel and Symfony log.
-const LOG_FILES: [&str; 3] = ["log/*.log", "storage/logs/*.log", "var/log/*.log"];
-const LOG_MAX: u64 = 1 << 20;
 /// A database layer gives different statements this many frames in common, this many folders deep.
 const LAYER_MIN: usize = 3;
 
@@ -40,61 +17,12 @@ const LAYER_MIN: usize = 3;
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct SourceLines {
     pub was_tried: bool,
-    traces: Vec<(Pause, Vec<SourceLine>)>,
+    pub traces: Vec<(Pause, Vec<SourceLine>)>,
     /// The lines whose code has the name of one of their statement's tables.
-    naming_table: Vec<(Label, SourceLine)>,
+    pub naming_table: Vec<(Label, SourceLine)>,
 }
 
 impl SourceLines {
-    /// Replays the run for each of these steps.
-    pub(crate) async fn find(
-        runner: &mut Runner<'_>,
-        cast: &Cast<'_>,
-        run: &Run,
-        steps: &[StepIndex],
-    ) -> Measured<Self> {
-        let mut lines = Self { was_tried: !steps.is_empty(), ..Self::default() };
-        for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
-            let step = &run.steps[*index];
-            let fault = Fault { step: traced.id, kind: FaultKind::Rejection };
-            let conditions = Conditions { fault: Some(fault), ..Conditions::default() };
-            let sizes = log_sizes();
-            let probe =
-                runner.probe(cast, &run.plan.prefix(traced.pauses_before), &conditions).await?;
-            let logs = probe
-                .logs
-                .iter()
-                .filter(|(slot, _)| slot.role() == step.role())
-                .map(|(_, log)| log.clone());
-            let streams = probe
-                .endings
-                .get(&step.role())
-                .into_iter()
-                .flat_map(|ending| [ending.stderr.clone(), ending.stdout.clone()]);
-            let files = log_sizes()
-                .into_keys()
-                .map(|path| appended(&path, sizes.get(&path).copied().unwrap_or_default()));
-            let bodies = probe
-                .exchanges_of(step.role())
-                .map(|exchange| String::from_utf8_lossy(&exchange.body).into_owned());
-            let traces = logs
-                .chain(streams)
-                .chain(files)
-                .chain(bodies)
-                .flat_map(|output| stack_trace::traces(&output, REJECTION));
-            let mut traces =
-                traces.map(|frames| frames.iter().filter_map(source_line).collect::<Vec<_>>());
-            if let Some(trace) = traces.find(|trace| !trace.is_empty()) {
-                let naming = trace
-                    .iter()
-                    .filter(|line| !line.is_package && names_table(line, &step.statement.tables));
-                lines.naming_table.extend(naming.map(|line| (traced.id.label, line.clone())));
-                lines.traces.push((traced.id, trace));
-            }
-        }
-        Ok(lines)
-    }
-
     pub(crate) fn is_empty(&self) -> bool {
         self.traces.is_empty()
     }
@@ -135,39 +63,10 @@ fn past_layer(trace: &[SourceLine], shared: usize) -> usize {
     (shared..trace.len()).find(|index| layer.is_none() || folder(*index) != layer).unwrap_or(shared)
 }
 
-/// A model's name may lack the table's prefix and its plural.
-fn names_table(line: &SourceLine, tables: &BTreeSet<String>) -> bool {
-    let source = appended(Path::new(&line.file), 0);
-    let code = source.lines().nth((line.line as usize).saturating_sub(1)).unwrap_or_default();
-    let mut names = tables.iter().filter_map(|it| it.rsplit('_').next());
-    names.any(|it| code.to_lowercase().contains(it.trim_end_matches('s')))
-}
-
-fn log_sizes() -> BTreeMap<PathBuf, u64> {
-    let paths = LOG_FILES.into_iter().filter_map(|it| glob::glob(it).ok()).flatten().flatten();
-    paths
-        .filter_map(|path| {
-            Some((path.clone(), path.metadata().ok().filter(fs::Metadata::is_file)?.len()))
-        })
-        .collect()
-}
-
-fn appended(path: &Path, offset: u64) -> String {
-    let mut bytes = Vec::new();
-    let read = |mut file: File| {
-        file.seek(SeekFrom::Start(offset))?;
-        file.take(LOG_MAX).read_to_end(&mut bytes)
-    };
-    if path.is_file() {
-        File::open(path).and_then(read).ok();
-    }
-    String::from_utf8_lossy(&bytes).into_owned()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::run::ids::Role;
+    use crate::app::model::ids::Role;
 
     fn id(actor: Role, label: u32) -> Pause {
         Pause { actor, label: Label(label), occurrence: 0 }

@@ -11,12 +11,14 @@ use crate::app::{
         overlap::{self, Overlap},
         timeline::Timeline,
     },
-    run::step::{Step, StepIndex},
-    statement::{
-        dialect::Dialect,
-        reply::{Conflict, Reply},
-        sql_facts::{Aggregate, Kind, Verb},
-        sql_tokenizer::Assignment,
+    model::{
+        statement::{
+            dialect::Dialect,
+            reply::{Conflict, Reply},
+            sql_facts::{Aggregate, Kind, Verb},
+            sql_tokenizer::Assignment,
+        },
+        step::{Step, StepIndex},
     },
 };
 

@@ -3,12 +3,13 @@
 use std::ops::Index;
 
 use crate::app::{
-    run::{
-        history::{Event, Run},
+    judge::outcome::Run,
+    model::{
+        history::Event,
         ids::Slot,
+        statement::sql_facts::Kind,
         step::{Step, StepIndex},
     },
-    statement::sql_facts::Kind,
 };
 
 /// The place of a step in a [`Timeline`].

@@ -7,26 +7,24 @@ use crate::app::{
         comparison::difference::Difference,
         evidence::{Entry, Evidence, Examination},
         excuse::{self, Excuse},
-        observation,
-        outcome::Outcome,
+        observation::Observer,
+        outcome::{Outcome, Run},
         repeatability, success,
-        verdict::Verdict,
         verdict_rules::{Harm, Judge},
         worker_names::WorkerNames,
     },
-    project::ignored_data::Ignored,
-    run::{
-        cast::Cast,
-        history::Run,
+    model::{
         ids::{Role, Slot},
         plan::{FaultKind, Plan},
         step::Step,
+        verdict::Verdict,
     },
+    project::{cast::Cast, ignored_data::Ignored},
 };
 
 pub(crate) struct Baseline<'a> {
     pub cast: Cast<'a>,
-    pub ignored: Ignored,
+    pub observer: Observer,
     /// The first run of each order so far: A first, B first, and any others.
     pub serial: Vec<Run>,
     pub judge: Judge,
@@ -62,17 +60,17 @@ pub(crate) enum Confirmation {
 impl<'a> Baseline<'a> {
     /// `serial` may end with a repeat of its first run.
     pub(crate) fn new(
-        mut cast: Cast<'a>,
-        ignored: Ignored,
+        cast: Cast<'a>,
+        ignored: &Ignored,
         mut serial: Vec<Run>,
         order_varies: bool,
     ) -> Self {
         let evidence =
             cast.project.runs_file.as_ref().map(|_| Evidence::new(serial.clone(), order_varies));
         let mut judge = Judge::default();
-        cast.learn_successes(&serial, &ignored);
+        let observer = Observer::new(&cast, ignored, &serial);
         for run in &mut serial {
-            observation::observe(run, &cast, &ignored);
+            observer.update(run);
             judge.add(&run.plan, &run.outcome);
         }
         let first_plan = serial[0].plan.clone();
@@ -87,7 +85,7 @@ impl<'a> Baseline<'a> {
         let is_symmetric = cast.has_one_operation() && (is_mirrored || cast.is_identical());
         Self {
             cast,
-            ignored,
+            observer,
             serial,
             judge,
             is_symmetric,
@@ -176,8 +174,8 @@ impl<'a> Baseline<'a> {
         }
         let mut plan = run.plan.clone();
         if mem::take(&mut plan.swaps_workers) {
-            self.cast.worker_names = WorkerNames::learn(&self.serial, &run);
-            observation::observe(&mut run, &self.cast, &self.ignored);
+            self.observer.worker_names = WorkerNames::learn(&self.serial, &run);
+            self.observer.update(&mut run);
         }
         self.judge.add(&plan, &run.outcome);
         match self.serial.iter().find(|first| first.plan == run.plan) {
@@ -233,10 +231,9 @@ impl<'a> Baseline<'a> {
 
     /// The tables that a run has changed, and the outside calls that it has made.
     fn work<'r>(&self, run: &'r Run) -> BTreeSet<&'r str> {
-        let steps = run
-            .steps
-            .iter()
-            .filter(|step| !step.is_poll && success::is_lasting_work(run, step, &self.ignored));
+        let steps = run.steps.iter().filter(|step| {
+            !step.is_poll && success::is_lasting_work(run, step, &self.observer.ignored)
+        });
         steps
             .map(|Step { statement, .. }| {
                 statement.target.as_deref().or(statement.call_name()).unwrap_or_default()

@@ -5,19 +5,22 @@ use std::collections::BTreeSet;
 
 use crate::{
     app::{
-        diagnosis::stack_trace,
         judge::{
             baseline::Baseline,
             comparison::pattern::{LooseCell, Uncompared},
             excuse::Excuse,
             gap::{self, Gap, Gaps},
             interleaving::{self, Interleaving},
-            outcome::Outcome,
+            outcome::{Outcome, Run},
+            stack_trace,
             verdict_rules::Reference,
         },
-        run::{history::Run, ids::Role, step::Step},
-        statement::{parsed::is_redis_read, reply::Reply},
-        testbed::database::table,
+        model::{
+            ids::Role,
+            statement::{parsed::is_redis_read, reply::Reply},
+            step::Step,
+            table,
+        },
     },
     engine::{redis_command::KeyId, text::shorten},
 };

@@ -4,9 +4,7 @@
 //! generated, or a time. Another run matches it if a one-to-one renaming of the generated values
 //! makes the two equal.
 
-pub(crate) mod clock;
 pub(crate) mod difference;
-pub(crate) mod encoding;
 mod outline;
 mod padding;
 pub(crate) mod pattern;

@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::app::{
-    judge::outcome::Outcome,
-    run::history::{Event, Run},
+    judge::outcome::{Outcome, Run},
+    model::history::Event,
 };
 
 /// A schedule, with the replays that were made because it looked wrong.

@@ -11,20 +11,20 @@ use crate::{
     app::{
         judge::{
             comparison::{difference::Difference, record::Source},
-            outcome::UnhandledError,
+            outcome::{Run, UnhandledError},
             verdict_rules::{Judge, Reference},
         },
-        run::{
-            history::{Event, Run},
+        model::{
+            history::Event,
             ids::Role,
             plan::Pause,
+            statement::{
+                reply::Conflict,
+                sql_facts::{IfLocked, Kind, Verb},
+            },
             step::{Step, StepIndex},
+            table,
         },
-        statement::{
-            reply::Conflict,
-            sql_facts::{IfLocked, Kind, Verb},
-        },
-        testbed::database::table,
     },
     engine::redis_command::KeyId,
 };

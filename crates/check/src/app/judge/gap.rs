@@ -6,15 +6,15 @@ use serde::Serialize;
 
 use crate::{
     app::{
-        judge::{baseline::Baseline, comparison::clock, success},
-        run::{
+        judge::{baseline::Baseline, outcome::Run, success},
+        model::{
+            clock,
             exchange::{self, REPLAYED},
-            history::Run,
             ids::Role,
+            statement::{parsed::PLAIN_SETS, reply::Reply, sql_facts::Interior},
             step::Step,
+            table::{self, Column},
         },
-        statement::{parsed::PLAIN_SETS, reply::Reply, sql_facts::Interior},
-        testbed::database::table::{self, Column},
     },
     engine::{process_group, redis_command, resp},
 };
@@ -201,7 +201,7 @@ pub(crate) fn add_of_baseline(
         .collect();
     let is_written = |table: &&String| written.contains(&table::word(table));
     add(gaps, Gap::BackgroundStatement, background_tables.iter().filter(is_written).cloned());
-    let heartbeats = baseline.ignored.heartbeats().iter().filter(is_written);
+    let heartbeats = baseline.observer.ignored.heartbeats().iter().filter(is_written);
     add(
         gaps,
         Gap::UncomparedValue,
@@ -216,14 +216,15 @@ pub(crate) fn add_of_baseline(
         gaps.entry(Gap::UnseenResponses).or_default();
     }
     for (role, operation) in baseline.cast.operations() {
-        let success = baseline.cast.success(role);
+        let success = baseline.observer.success(role);
         let has_worked = |role| {
             baseline
                 .serial
                 .iter()
-                .any(|run| success::has_worked(run, role, operation, &baseline.ignored))
+                .any(|run| success::has_worked(run, role, operation, &baseline.observer.ignored))
         };
-        let places = success::unclear_places(success, &baseline.serial, role, &baseline.ignored);
+        let places =
+            success::unclear_places(success, &baseline.serial, role, &baseline.observer.ignored);
         add(gaps, Gap::UnclearSuccess, places);
         if baseline.cast.has_one_operation() && !has_worked(role) && has_worked(role.other()) {
             add(gaps, Gap::IdleBuyer, [baseline.cast.buyer(role).to_string()]);

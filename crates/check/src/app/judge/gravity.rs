@@ -10,10 +10,9 @@ use crate::app::{
             difference::{Cell, Difference, DifferenceKind},
             record::Source,
         },
-        verdict::Verdict,
         verdict_rules::Harm,
     },
-    run::ids::Role,
+    model::{ids::Role, verdict::Verdict},
 };
 
 /// Parts of the names of tables and calls, and of columns, that only keep the books.

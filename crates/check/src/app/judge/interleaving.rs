@@ -6,14 +6,15 @@
 use std::collections::BTreeSet;
 
 use crate::app::{
-    run::{
-        history::{Event, Run},
+    judge::outcome::Run,
+    model::{
+        history::Event,
         ids::Slot,
+        statement::{
+            parsed::Statement,
+            sql_facts::{Kind, Lock},
+        },
         step::{Step, StepIndex},
-    },
-    statement::{
-        parsed::Statement,
-        sql_facts::{Kind, Lock},
     },
 };
 

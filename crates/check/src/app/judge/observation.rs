@@ -9,77 +9,112 @@ use serde_json::{Map, Value};
 
 use crate::{
     app::{
-        diagnosis::stack_trace,
         judge::{
             comparison::record::{self, Record, Source},
             excuse,
-            outcome::{Outcome, UnhandledError},
+            outcome::{Outcome, Run, UnhandledError},
+            stack_trace,
+            success::Success,
+            worker_names::WorkerNames,
         },
-        project::ignored_data::Ignored,
-        run::{
-            cast::Cast,
+        model::{
             exit::Exit,
-            history::{Ending, FinalState, Run},
+            history::{Ending, FinalState, History},
             ids::{Role, Slot},
+            statement::{
+                parsed::MESSAGE_COMMANDS,
+                reply::{Conflict, Reply},
+                sql_facts::Kind,
+            },
             step::Step,
         },
-        statement::{
-            parsed::{MESSAGE_COMMANDS, PLAIN_SETS, is_redis_read, is_redis_update},
-            reply::{Conflict, Reply},
-            sql_facts::Kind,
-        },
+        project::{cast::Cast, ignored_data::Ignored},
     },
-    engine::redis_command::{self, KeyId},
+    engine::redis_command,
 };
 
 /// The signals by which a program crashes: ILL, TRAP, ABRT, BUS, FPE and SEGV. A shell adds 128.
 const CRASH_SIGNALS: [i32; 6] = [4, 5, 6, 7, 8, 11];
 
-/// Derives the outcome of a run from what it recorded.
-pub(crate) fn observe(run: &mut Run, cast: &Cast<'_>, ignored: &Ignored) {
-    let FinalState { clock, changes, calls, violation, keys, expired_keys, .. } = &run.state;
-    let mut outcome = Outcome {
-        clock: *clock,
-        records: [record::of_rows(changes, ignored), record::of_calls(calls, ignored)].concat(),
-        keys: keys.iter().map(|(key, value)| (key.clone(), record::normalized(value))).collect(),
-        violation: violation.clone(),
-        messages: run.steps.iter().filter_map(|step| message(run, step)).collect(),
-        has_expired_lease: has_shared_lease(run, expired_keys),
+/// Derives outcomes, with what the serial runs of a pair have taught.
+#[derive(Clone)]
+pub(crate) struct Observer {
+    pub ignored: Ignored,
+    /// Which responses of A and of B are successes.
+    successes: [Success; 2],
+    pub worker_names: WorkerNames,
+}
 
-        ..Outcome::default()
-    };
-    for (&role, ending) in &run.endings {
-        if cast.success(role).is_met(run, role) {
-            outcome.succeeded.insert(role);
-            outcome.records.push(reply(run, role, ending));
-        } else {
-            let status = run.exchanges_of(role).next_back().and_then(|exchange| exchange.status);
-            outcome.refusals.insert(role, (status, ending.exit));
-        }
-        if excuse::has_skipped_turn(run, role) {
-            outcome.skipped.insert(role);
-        }
-        let is_conflict = |step: &Step| {
-            step.is_refused_lock() || step.is_void_write() || step.reply.conflict().is_some()
+impl Observer {
+    pub(crate) fn new(cast: &Cast<'_>, ignored: &Ignored, serial: &[Run]) -> Self {
+        let successes = Role::OPERATIONS.map(|role| {
+            let roles = if cast.has_one_operation() { &Role::OPERATIONS[..] } else { &[role] };
+            Success::learn(cast.operation(role), roles, serial, ignored)
+        });
+        Self { ignored: ignored.clone(), successes, worker_names: WorkerNames::default() }
+    }
+
+    pub(super) fn success(&self, role: Role) -> &Success {
+        &self.successes[usize::from(role == Role::B)]
+    }
+
+    pub(crate) fn observe(&self, history: History) -> Run {
+        let mut run = Run { history, outcome: Outcome::default() };
+        self.update(&mut run);
+        run
+    }
+
+    /// Derives the outcome of a run again, after more has been learned.
+    pub(crate) fn update(&self, run: &mut Run) {
+        let ignored = &self.ignored;
+        let FinalState { clock, changes, calls, violation, keys, expired_keys, .. } = &run.state;
+        let mut outcome = Outcome {
+            clock: *clock,
+            records: [record::of_rows(changes, ignored), record::of_calls(calls, ignored)].concat(),
+            keys: keys
+                .iter()
+                .map(|(key, value)| (key.clone(), record::normalized(value)))
+                .collect(),
+            violation: violation.clone(),
+            messages: run.steps.iter().filter_map(|step| message(run, step)).collect(),
+            has_expired_lease: has_shared_lease(run, expired_keys),
+
+            ..Outcome::default()
         };
-        if run.steps_of(role).any(is_conflict) {
-            outcome.contended.insert(role);
-        }
-        if let Some(error) = unhandled_error(run, role, ending) {
-            if excuse::has_given_up_waiting(run, role) {
-                outcome.timed_out.insert(role);
+        for (&role, ending) in &run.endings {
+            if self.success(role).is_met(run, role) {
+                outcome.succeeded.insert(role);
+                outcome.records.push(reply(run, role, ending));
             } else {
-                outcome.errors.insert(role, error);
+                let status =
+                    run.exchanges_of(role).next_back().and_then(|exchange| exchange.status);
+                outcome.refusals.insert(role, (status, ending.exit));
+            }
+            if excuse::has_skipped_turn(run, role) {
+                outcome.skipped.insert(role);
+            }
+            let is_conflict = |step: &Step| {
+                step.is_refused_lock() || step.is_void_write() || step.reply.conflict().is_some()
+            };
+            if run.steps_of(role).any(is_conflict) {
+                outcome.contended.insert(role);
+            }
+            if let Some(error) = unhandled_error(run, role, ending) {
+                if excuse::has_given_up_waiting(run, role) {
+                    outcome.timed_out.insert(role);
+                } else {
+                    outcome.errors.insert(role, error);
+                }
             }
         }
+        let records = outcome.records.iter_mut().map(|record| &mut record.fields);
+        records
+            .chain(outcome.keys.values_mut())
+            .for_each(|value| record::erase_ports(value, &run.state.ports));
+        self.worker_names.rename(&mut outcome.records);
+        run.outcome = outcome;
+        run.outcome.has_deadlock = run.conflicts().contains(&Conflict::Deadlock);
     }
-    let records = outcome.records.iter_mut().map(|record| &mut record.fields);
-    records
-        .chain(outcome.keys.values_mut())
-        .for_each(|value| record::erase_ports(value, &run.state.ports));
-    cast.worker_names.rename(&mut outcome.records);
-    run.outcome = outcome;
-    run.outcome.has_deadlock = run.conflicts().contains(&Conflict::Deadlock);
 }
 
 /// A step as a record, if its effect shows in neither the rows, the outside calls nor the keys.
@@ -149,28 +184,6 @@ fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledEr
     };
     let exception = stack_trace::uncaught_exception(&ending.stdout, &ending.stderr);
     exception.map(UnhandledError::Exception).or(signal.map(UnhandledError::Signal))
-}
-
-/// The Redis keys that operations overwrite, or read and then change.
-pub(crate) fn cache_keys(run: &Run) -> BTreeSet<KeyId> {
-    let mut read: BTreeSet<(Slot, KeyId)> = BTreeSet::new();
-    let mut keys = BTreeSet::new();
-
-    for (_, step) in run.performed() {
-        for (name, key) in &step.statement.commands {
-            let key = (step.database, key.clone());
-            if is_redis_read(name) {
-                read.insert((step.slot, key));
-            } else if PLAIN_SETS.contains(&name.as_str())
-                || step.slot.is_operation() && is_redis_update(name)
-                || step.statement.is_redis_claim()
-                || read.contains(&(step.slot, key.clone()))
-            {
-                keys.insert(key);
-            }
-        }
-    }
-    keys
 }
 
 /// Whether one of these keys is a lock that two actors tried to take.

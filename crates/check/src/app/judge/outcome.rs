@@ -1,6 +1,9 @@
 //! What a run left behind, as typed data. Verdicts depend on nothing else.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    ops::Deref,
+};
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -8,22 +11,20 @@ use serde_json::Value;
 use crate::{
     app::{
         judge::comparison::{
-            clock::Clock,
             pattern::Sample,
             record::{Record, Source},
         },
-        run::{exit::Exit, ids::Role},
-        testbed::database::table::Row,
+        model::{
+            clock::Clock,
+            exit::Exit,
+            history::{History, Violation},
+            ids::Role,
+            statement::reply::Conflict,
+            step::Step,
+        },
     },
     engine::redis_command::KeyId,
 };
-
-/// The rows that a query of `--invariant` returned.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Violation {
-    pub query: String,
-    pub rows: Vec<Row>,
-}
 
 /// A failure that the application did not handle.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, strum::Display)]
@@ -78,5 +79,54 @@ impl Outcome {
     /// The rows and the outside calls.
     pub(crate) fn effects(&self) -> impl Iterator<Item = &Record> {
         self.records.iter().filter(|it| it.source != Source::Reply)
+    }
+}
+
+/// The history of a run, with the outcome that is derived from it.
+#[derive(Clone, Serialize, Deserialize)]
+#[serde(transparent)]
+pub(crate) struct Run {
+    pub history: History,
+    #[serde(skip)]
+    pub outcome: Outcome,
+}
+
+impl Deref for Run {
+    type Target = History;
+
+    fn deref(&self) -> &History {
+        &self.history
+    }
+}
+
+impl Run {
+    /// The conflicts that the database reported to operations that failed, and that these did not retry.
+    pub(crate) fn conflicts(&self) -> BTreeSet<Conflict> {
+        let has_failed = |step: &Step| {
+            self.endings.contains_key(&step.role())
+                && !self.outcome.succeeded.contains(&step.role())
+        };
+        let is_retried = |index: usize| {
+            let step = &self.steps[index];
+            let first = self
+                .steps
+                .iter()
+                .find(|other| step.transaction.is_some() && other.transaction == step.transaction)
+                .unwrap_or(step);
+            let is_repeat = |later: &Step| {
+                later.slot == step.slot && later.statement.label() == first.statement.label()
+            };
+            self.steps[index + 1..].iter().any(is_repeat)
+                && !self.outcome.errors.contains_key(&step.role())
+        };
+        let conflicts = self
+            .steps
+            .iter()
+            .enumerate()
+            .filter_map(|(index, step)| Some((index, step, step.reply.conflict()?)));
+        conflicts
+            .filter(|(index, step, _)| has_failed(step) && !is_retried(*index))
+            .map(|(.., conflict)| conflict)
+            .collect()
     }
 }

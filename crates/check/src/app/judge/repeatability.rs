@@ -3,12 +3,18 @@
 use std::collections::BTreeSet;
 
 use crate::app::{
-    judge::comparison::{
-        pattern::{Pattern, Sample},
-        record::Record,
+    judge::{
+        comparison::{
+            pattern::{Pattern, Sample},
+            record::Record,
+        },
+        outcome::Run,
     },
-    run::{history::Run, ids::Role, step::Step},
-    statement::{parsed::Label, reply::Reply, sql_facts::Kind},
+    model::{
+        ids::Role,
+        statement::{parsed::Label, reply::Reply, sql_facts::Kind},
+        step::Step,
+    },
     waits,
 };
 

@@ -9,17 +9,24 @@ use url::Url;
 
 use crate::{
     app::{
+        judge::outcome::Run,
+        model::{
+            exchange::Exchange,
+            exit::Exit,
+            history::History,
+            ids::Role,
+            statement::{
+                parsed::PLAIN_SETS,
+                sql_facts::{Kind, Verb},
+            },
+            step::Step,
+            table,
+        },
         project::{
             ignored_data::Ignored,
             operation::{Operation, SuccessRule},
             recorded_request::RecordedRequest,
         },
-        run::{exchange::Exchange, exit::Exit, history::Run, ids::Role, step::Step},
-        statement::{
-            parsed::PLAIN_SETS,
-            sql_facts::{Kind, Verb},
-        },
-        testbed::database::table,
     },
     engine::redis_command::KeyId,
 };
@@ -75,7 +82,7 @@ impl Success {
         }
     }
 
-    pub(crate) fn is_met(&self, run: &Run, role: Role) -> bool {
+    pub(crate) fn is_met(&self, run: &History, role: Role) -> bool {
         let is_accepted = match (self, only_response(run, role)) {
             (Self::Configured(rule), _) => {
                 let Some(response) = run.exchanges_of(role).next_back() else {
@@ -101,7 +108,7 @@ impl Success {
 /// Whether a replay has got the recorded response, ids aside, and has changed something again.
 pub(crate) fn is_replayed(
     request: &RecordedRequest,
-    run: &Run,
+    run: &History,
     role: Role,
     ignored: &Ignored,
 ) -> bool {
@@ -137,7 +144,7 @@ fn meets(SuccessRule { status, location, body }: &SuccessRule, response: &Exchan
 }
 
 /// The response of an operation that sends one request. A longer script judges its own.
-fn only_response(run: &Run, role: Role) -> Option<&Exchange> {
+fn only_response(run: &History, role: Role) -> Option<&Exchange> {
     let mut exchanges = run.exchanges_of(role);
     exchanges.next().filter(|_| exchanges.next().is_none())
 }
@@ -218,7 +225,7 @@ pub(crate) fn has_worked(run: &Run, role: Role, operation: &Operation, ignored: 
 }
 
 /// Whether an operation changed something for good. Touching a session is no such change.
-pub(crate) fn has_effect(run: &Run, role: Role, ignored: &Ignored) -> bool {
+pub(crate) fn has_effect(run: &History, role: Role, ignored: &Ignored) -> bool {
     // A refused request may also write to Redis: to its session, or to a rate limit.
     let is_redis_work = |step: &Step| {
         let is_session =
@@ -244,7 +251,7 @@ pub(crate) fn has_effect(run: &Run, role: Role, ignored: &Ignored) -> bool {
 }
 
 /// Whether a step made an outside call, or committed a change to rows that are compared.
-pub(super) fn is_lasting_work(run: &Run, step: &Step, ignored: &Ignored) -> bool {
+pub(super) fn is_lasting_work(run: &History, step: &Step, ignored: &Ignored) -> bool {
     let statement = &step.statement;
     let is_session = |name: &String| {
         let tables = run.state.changes.iter().map(|change| &change.table);
@@ -271,7 +278,7 @@ pub(super) fn is_lasting_work(run: &Run, step: &Step, ignored: &Ignored) -> bool
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::run::ids::Slot;
+    use crate::app::model::ids::Slot;
 
     fn redirect(location: &str) -> Exchange {
         let location = Some(location.to_owned());

@@ -17,9 +17,8 @@ use crate::{
                 shape::ValuePattern,
             },
             outcome::{Outcome, UnhandledError},
-            verdict::Verdict,
         },
-        run::{ids::Role, plan::Plan},
+        model::{ids::Role, plan::Plan, verdict::Verdict},
     },
     engine::redis_command::KeyId,
 };

@@ -7,9 +7,8 @@ use std::{
 };
 
 use crate::app::{
-    judge::comparison::{clock, record::Record},
-    run::history::Run,
-    testbed::database::table,
+    judge::{comparison::record::Record, outcome::Run},
+    model::{clock, table},
 };
 
 /// A table and a column.

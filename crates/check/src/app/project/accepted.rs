@@ -6,7 +6,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::{
-    app::{judge::verdict::Verdict, project::toml_text},
+    app::{model::verdict::Verdict, project::toml_text},
     engine::text::shorten,
 };
 

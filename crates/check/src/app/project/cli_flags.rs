@@ -2,18 +2,21 @@
 
 use std::{ffi::OsString, path::PathBuf};
 
-use clap::ArgGroup;
-use clap::{ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, parser::ValueSource};
+use clap::{
+    ArgGroup, ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, parser::ValueSource,
+};
+use locklab_shop::number;
 use tokio::time::Duration;
 
 use crate::{
     app::{
-        judge::verdict::Verdict, proxy::stub::StubReply, run::replay_flag::Replay,
-        search::explorer::Shard, statement::dialect::Dialect,
+        model::{
+            coverage::Shard, replay_flag::Replay, statement::dialect::Dialect, verdict::Verdict,
+        },
+        project::stub_reply::StubReply,
     },
     engine::flags::between,
 };
-use locklab_shop::number;
 
 pub(super) const JOBS_MAX: u8 = 32;
 

@@ -4,11 +4,11 @@ use std::{env, fs, io, path::Path};
 
 use crate::{
     app::{
+        model::statement::dialect::Dialect,
         project::{
             cli_flags::{CheckAppArgs, Framework},
             toml_file,
         },
-        statement::dialect::Dialect,
     },
     engine::flags::shell_words,
 };

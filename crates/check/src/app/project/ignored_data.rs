@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, sync::Arc};
 
 use crate::{
-    app::testbed::database::table::{self, Table},
+    app::model::table::{self, Table},
     engine::{
         inconclusive::{Measured, inconclusive},
         text::list,

@@ -18,8 +18,8 @@ use std::{
 
 use self::{backend::Backend, folder::Folder};
 use crate::app::{
+    model::statement::dialect::Dialect,
     project::{cli_flags::CheckAppArgs, toml_file::NAME},
-    statement::dialect::Dialect,
 };
 
 /// Node comes last, because other projects have a `package.json` for their front end.

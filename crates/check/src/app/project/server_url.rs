@@ -5,7 +5,7 @@ use std::fmt;
 use percent_encoding::percent_decode_str;
 use url::Url;
 
-use crate::app::statement::dialect::Dialect;
+use crate::app::model::statement::dialect::Dialect;
 
 const EXPECTED: &str = "Expected postgres://USER:PASSWORD@HOST:PORT, or the same with mysql://";
 const TLS_MODES: [&str; 6] =

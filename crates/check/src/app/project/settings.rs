@@ -1,26 +1,31 @@
 //! What to check and how: `locklab.toml`, overridden by the flags.
 
-use std::sync::OnceLock;
-use std::{collections::BTreeSet, ffi::OsString, path::PathBuf, sync::Arc};
+use std::{
+    collections::BTreeSet,
+    ffi::OsString,
+    path::PathBuf,
+    sync::{Arc, OnceLock},
+};
 
 use parking_lot::Mutex;
 use tokio::time::Duration;
 
 use crate::app::{
-    judge::verdict::{Severity, Verdict},
+    model::{
+        coverage::{Budget, Shard},
+        replay_flag::Replay,
+        statement::dialect::Dialect,
+        verdict::{Severity, Verdict},
+    },
     project::{
         accepted::{self, AcceptedEntry, Fingerprint},
         cli_flags::CheckAppArgs,
         operation::{Action, Operation},
         secrets::Secrets,
         server_url::ServerUrl,
+        stub_reply::StubReply,
         toml_file::{self, NAME, ProjectFile},
     },
-    proxy::stub::StubReply,
-    run::replay_flag::Replay,
-    search::explorer::{Budget, Shard},
-    statement::dialect::Dialect,
-    testbed::isolation::Isolation,
     waits,
 };
 
@@ -269,4 +274,12 @@ fn select(operations: &mut Vec<Operation>, names: &[String]) -> Result<(), Strin
         |it: &Operation| names.iter().any(|name| Some(name.trim()) == it.name.as_deref());
     operations.retain(|it| names.is_empty() || is_named(it));
     Ok(())
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Isolation {
+    Off,
+    /// A warning is enough where the system has none.
+    Preferred,
+    Required,
 }

@@ -19,16 +19,15 @@ use toml::{
 };
 
 use crate::app::{
-    judge::verdict::Verdict,
+    model::{statement::dialect::Dialect, verdict::Verdict},
     project::{
         cli_flags::JOBS_MAX,
         operation::{Action, Operation, SuccessRule},
         request_body,
         request_template::{Body, Placeholders, RequestTemplate},
+        stub_reply::{StubReply, has_partial_wildcard},
         toml_text,
     },
-    proxy::stub::{StubReply, has_partial_wildcard},
-    statement::dialect::Dialect,
 };
 
 pub(super) const NAME: &str = "locklab.toml";

@@ -3,8 +3,8 @@
 use std::{hint::black_box, iter};
 
 use crate::app::{
+    model::statement::{catalog::Catalog, dialect::Dialect, parsed::Statement},
     proxy::{mysql_packets, postgres_messages, socket::Framing},
-    statement::{catalog::Catalog, dialect::Dialect, parsed::Statement},
 };
 
 /// Parses each message both as a client's and as a server's.

@@ -11,24 +11,22 @@ use enum_map::EnumMap;
 use tokio::{sync::watch, time::Duration};
 
 use crate::app::{
-    proxy::{cookie_jar::CookieJar, idle_log::IdleLog},
-    run::{
+    model::{
         exchange::{Call, Exchange},
         ids::Slot,
+        statement::{
+            catalog::Catalog,
+            parsed::{Label, Statement},
+            reply::Reply,
+            sql_facts::Kind,
+        },
         step::{SessionId, Stage, Step, StepIndex, Tampering},
     },
-    statement::{
-        catalog::Catalog,
-        parsed::{Label, Statement},
-        reply::Reply,
-        sql_facts::Kind,
-    },
+    proxy::{cookie_jar::CookieJar, idle_log::IdleLog},
 };
 
 /// The most statements of one run.
 const STEPS_MAX: usize = 10_000;
-/// Identifies Locklab's own error in a stack trace.
-pub(crate) const REJECTION: &str = "locklab_source_probe";
 
 /// A change that the proxies make to every run, to try a fix.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

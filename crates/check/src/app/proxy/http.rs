@@ -6,8 +6,8 @@ use http_body_util::BodyExt;
 use hyper::{
     HeaderMap, Request, Response, StatusCode,
     body::{Body, Bytes, Frame, Incoming},
-    client, header,
-    header::{HeaderName, HeaderValue},
+    client,
+    header::{self, HeaderName, HeaderValue},
     server,
     service::service_fn,
     upgrade::{self, OnUpgrade},
@@ -17,12 +17,12 @@ use tokio::{io::copy_bidirectional, net::TcpStream};
 
 use crate::{
     app::{
-        judge::comparison::clock,
-        proxy::{gate::Gate, session::Session},
-        run::{
+        model::{
+            clock,
             exchange::{BODY_MAX, Exchange},
             ids::Slot,
         },
+        proxy::{gate::Gate, session::Session},
     },
     engine::{resp::Closed, text::shorten},
 };

@@ -5,10 +5,12 @@ use std::collections::BTreeMap;
 use tokio::time::{Duration, Instant};
 
 use crate::app::{
-    run::ids::Slot,
-    statement::{
-        parsed::{Label, Statement},
-        reply::Reply,
+    model::{
+        ids::Slot,
+        statement::{
+            parsed::{Label, Statement},
+            reply::Reply,
+        },
     },
     waits,
 };

@@ -2,25 +2,28 @@
 
 use std::mem;
 
-use super::{
-    gate::{REJECTION, Rewrite},
-    mysql_packets::{
-        self as packets, AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, EXECUTE, HEADER, IN_TRANSACTION,
-        MORE_RESULTS, MULTI_STATEMENTS, OK, QUERY, QUIT, Requests, Responses, SEND_LONG_DATA,
-        packet_length,
-    },
-    session::Session,
-    socket::{Peer, SPLIT_MAX},
-};
 use crate::{
     app::{
-        run::step::{SessionId, Tampering},
-        statement::{
-            dialect::Dialect,
-            parsed::Statement,
-            reply::{Conflict, Reply},
-            sql_facts::{Interior, Kind, Verb},
-            sql_tokenizer::Sql,
+        model::{
+            statement::{
+                dialect::Dialect,
+                parsed::Statement,
+                reply::{Conflict, Reply},
+                sql_facts::{Interior, Kind, Verb},
+                sql_tokenizer::Sql,
+            },
+            step::{REJECTION, SessionId, Tampering},
+        },
+        proxy::{
+            gate::Rewrite,
+            mysql_packets as packets,
+            mysql_packets::{
+                AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, EXECUTE, HEADER, IN_TRANSACTION,
+                MORE_RESULTS, MULTI_STATEMENTS, OK, QUERY, QUIT, Requests, Responses,
+                SEND_LONG_DATA, packet_length,
+            },
+            session::Session,
+            socket::{Peer, SPLIT_MAX},
         },
     },
     engine::resp::Closed,

@@ -3,7 +3,7 @@
 use std::{collections::HashMap, mem};
 
 use super::socket::PREPARED_MAX;
-use crate::app::statement::reply::{Conflict, Reply, literal};
+use crate::app::model::statement::reply::{Conflict, Reply, literal};
 
 /// The length and the sequence number.
 pub(super) const HEADER: usize = 4;

@@ -2,23 +2,26 @@
 
 use std::{collections::BTreeSet, mem, slice};
 
-use super::{
-    gate::{REJECTION, Rewrite},
-    postgres_messages::{
-        self as messages, Requests, Responses, message, message_length, query, startup_length,
-    },
-    session::Session,
-    socket::{Framing, MESSAGE_MAX, Peer, SPLIT_MAX, oversized},
-};
 use crate::{
     app::{
-        run::step::{SessionId, Tampering},
-        statement::{
-            dialect::Dialect,
-            parsed::{Query, Statement},
-            reply::Reply,
-            sql_facts::{Interior, Kind},
-            sql_tokenizer::Sql,
+        model::{
+            statement::{
+                dialect::Dialect,
+                parsed::{Query, Statement},
+                reply::Reply,
+                sql_facts::{Interior, Kind},
+                sql_tokenizer::Sql,
+            },
+            step::{REJECTION, SessionId, Tampering},
+        },
+        proxy::{
+            gate::Rewrite,
+            postgres_messages as messages,
+            postgres_messages::{
+                Requests, Responses, message, message_length, query, startup_length,
+            },
+            session::Session,
+            socket::{Framing, MESSAGE_MAX, Peer, SPLIT_MAX, oversized},
         },
     },
     engine::resp::{Closed, TLS_HANDSHAKE},

@@ -6,7 +6,7 @@ use std::{
 };
 
 use super::socket::PREPARED_MAX;
-use crate::app::statement::reply::{Conflict, Reply, literal};
+use crate::app::model::statement::reply::{Conflict, Reply, literal};
 
 /// The tag and the length.
 const HEADER: usize = 5;

@@ -20,8 +20,8 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::app::{
+    model::ids::Slot,
     proxy::{gate::Gate, http, socket_owner},
-    run::ids::Slot,
 };
 
 /// Further connections wait in the listener's backlog.

@@ -8,9 +8,11 @@ use tokio::{
 
 use crate::{
     app::{
-        proxy::{gate::REJECTION, session::Session},
-        run::step::{SessionId, Tampering},
-        statement::{parsed::Statement, reply::Reply},
+        model::{
+            statement::{parsed::Statement, reply::Reply},
+            step::{REJECTION, SessionId, Tampering},
+        },
+        proxy::session::Session,
     },
     engine::{
         redis_command::Command,

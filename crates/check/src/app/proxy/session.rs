@@ -6,20 +6,20 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
+        model::{
+            ids::Slot,
+            statement::{
+                dialect::Dialect,
+                parsed::{Label, Query, Statement},
+                reply::Reply,
+                sql_facts::{Interior, Kind, Lock},
+                sql_tokenizer::Sql,
+            },
+            step::{SessionId, Stage, Step, StepIndex, Tampering},
+        },
         proxy::{
             gate::{Admission, Gate, Queues, Rewrite, Ticket},
             session_settings::SessionSettings,
-        },
-        run::{
-            ids::Slot,
-            step::{SessionId, Stage, Step, StepIndex, Tampering},
-        },
-        statement::{
-            dialect::Dialect,
-            parsed::{Label, Query, Statement},
-            reply::Reply,
-            sql_facts::{Interior, Kind, Lock},
-            sql_tokenizer::Sql,
         },
     },
     engine::resp::Closed,

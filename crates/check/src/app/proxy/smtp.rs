@@ -2,20 +2,19 @@
 
 use serde_json::json;
 
-use super::{
-    gate::REJECTION,
-    session::Session,
-    socket::{MESSAGE_MAX, Peer, oversized},
-    stub,
-};
 use crate::{
     app::{
-        judge::comparison::encoding,
-        run::{
+        model::{
+            encoding,
             exchange::{Call, Channel},
-            step::Tampering,
+            statement::{parsed::Statement, reply::Reply},
+            step::{REJECTION, Tampering},
         },
-        statement::{parsed::Statement, reply::Reply},
+        proxy::{
+            session::Session,
+            socket::{MESSAGE_MAX, Peer, oversized},
+            stub,
+        },
     },
     engine::{resp::Closed, text::shorten},
 };

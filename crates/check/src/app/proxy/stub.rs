@@ -4,30 +4,29 @@ use std::{
     cmp::Reverse,
     hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
     io,
-    str::FromStr,
 };
 
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
 use hyper::{
-    Method, Request, Response, Uri,
+    Request, Response,
     body::{Bytes, Incoming},
     header, server,
     service::service_fn,
 };
 use hyper_util::rt::TokioIo;
-use percent_encoding::percent_decode_str;
 use serde_json::{Map, Value, json};
 use tokio::net::TcpStream;
 
 use crate::{
     app::{
-        judge::comparison::{encoding, record},
-        proxy::{gate::REJECTION, session::Session, socket::MESSAGE_MAX},
-        run::{
+        model::{
+            encoding,
             exchange::{Call, Channel, REPLAYED},
-            step::Tampering,
+            statement::{parsed::Statement, reply::Reply},
+            step::{REJECTION, Tampering},
         },
-        statement::{parsed::Statement, reply::Reply},
+        project::stub_reply::StubReply,
+        proxy::{session::Session, socket::MESSAGE_MAX},
     },
     engine::{resp::Closed, text::shorten},
 };
@@ -37,76 +36,6 @@ const SECRET_WORDS: [&str; 5] = ["secret", "password", "token", "api_key", "apik
 const ID_PREFIX: &str = "stub_";
 const CREDENTIAL_HEADERS: [&str; 3] = ["authorization", "x-api-key", "api-key"];
 const KEY_HEADERS: [&str; 3] = ["idempotency-key", "x-idempotency-key", "paypal-request-id"];
-
-/// What the stub answers to the requests that match.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct StubReply {
-    method: Method,
-    /// A segment `*` matches any.
-    path: String,
-    /// The parameters that a request must have, among any others. A value `*` matches any.
-    query: Vec<(String, String)>,
-    status: u16,
-    body: Value,
-}
-
-impl FromStr for StubReply {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Self, String> {
-        let invalid = |cause: &str| {
-            format!(
-                r#"{cause}. Expected METHOD PATH [STATUS] JSON, such as 'GET /rates {{"eur": 1.1}}'"#
-            )
-        };
-        let (method, rest) = text.trim().split_once(' ').ok_or_else(|| invalid("no path"))?;
-        let (path, rest) = rest.trim().split_once(' ').ok_or_else(|| invalid("no reply"))?;
-        let status = rest.trim().split_once(' ').and_then(|(status, body)| {
-            Some((status.parse().ok().filter(|it| (200..600).contains(it))?, body))
-        });
-        let (status, body) = status.unwrap_or((200, rest));
-        if !path.starts_with('/') {
-            return Err(invalid("the path does not start with a slash"));
-        }
-        if path.contains('#') {
-            return Err(invalid("a client never sends what follows a #"));
-        }
-        if has_partial_wildcard(path) {
-            return Err(invalid("a * stands for a whole segment or value"));
-        }
-        let (path, query) = path.split_once('?').unwrap_or((path, ""));
-        Ok(Self {
-            method: method.to_uppercase().parse().map_err(|_| invalid("invalid method"))?,
-            path: path.to_owned(),
-            query: form_urlencoded::parse(query.as_bytes()).into_owned().collect(),
-            status,
-            body: serde_json::from_str(body)
-                .map_err(|it| invalid(&format!("invalid JSON: {it}")))?,
-        })
-    }
-}
-
-/// Whether a pattern has a `*` beside other text, where it would match only itself.
-pub(crate) fn has_partial_wildcard(pattern: &str) -> bool {
-    pattern.split(['/', '?', '&', '=']).any(|part| part.contains('*') && part != "*")
-}
-
-impl StubReply {
-    fn matches(&self, method: &Method, uri: &Uri) -> bool {
-        let [own, other] = [&self.path, uri.path()].map(|it| it.split('/'));
-        let is_like = |(own, other): (&str, &str)| {
-            own == "*" || percent_decode_str(own).eq(percent_decode_str(other))
-        };
-        let has_parameter = |(name, value): &(String, String)| {
-            let mut parameters = form_urlencoded::parse(uri.query().unwrap_or_default().as_bytes());
-            parameters.any(|(key, other)| key == *name && (value == "*" || other == *value))
-        };
-        self.method == method
-            && own.clone().count() == other.clone().count()
-            && own.zip(other).all(is_like)
-            && self.query.iter().all(has_parameter)
-    }
-}
 
 pub(super) async fn serve(
     client: TcpStream,
@@ -191,7 +120,7 @@ async fn answer(
 }
 
 fn body_parameters(body: &[u8], is_form: bool) -> Map<String, Value> {
-    let json = str::from_utf8(body).map(record::with_long_numbers_quoted);
+    let json = str::from_utf8(body).map(encoding::with_long_numbers_quoted);
     match json.ok().and_then(|json| serde_json::from_str(&json).ok()) {
         Some(Value::Object(members)) => members,
         _ if is_form || body.is_empty() => form(body),
@@ -271,6 +200,8 @@ fn generalized(path: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use hyper::{Method, Uri};
+
     use super::*;
 
     #[test]

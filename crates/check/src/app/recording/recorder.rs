@@ -7,12 +7,17 @@ use std::{
     net::SocketAddr,
 };
 
-use tokio::time::{self, Duration, Instant};
-
 use locklab_report::counted;
+use tokio::time::{self, Duration, Instant};
 
 use crate::{
     app::{
+        model::{
+            history::History,
+            ids::Slot,
+            statement::{parsed::Label, sql_facts::Kind},
+            step::Step,
+        },
         project::{ignored_data::Ignored, settings::RecordingSettings},
         proxy::{
             idle_log::IdleStatement,
@@ -24,8 +29,7 @@ use crate::{
             relayed_request::RelayedRequest,
             selection::{Observed, Selection},
         },
-        run::{history::Run, ids::Slot, runner::Runner, step::Step},
-        statement::{parsed::Label, sql_facts::Kind},
+        run::runner::Runner,
         testbed::servers::Testbed,
         waits,
     },
@@ -201,7 +205,7 @@ impl Recorder<'_, '_> {
         }
         let mut observed = Observed::new(
             request,
-            Run::of_recording(steps, exchanges, changes),
+            History::of_recording(steps, exchanges, changes),
             self.ignored,
             relayed.responded_at,
         );

@@ -9,9 +9,9 @@ use tokio::time::Instant;
 use tokio_util::{sync::CancellationToken, task::AbortOnDropHandle};
 
 use crate::app::{
+    model::{ids::Slot, step::Stage},
     project::recorded_request::RecordedRequest,
     proxy::{gate::Gate, http, public_relay::Arrival},
-    run::{ids::Slot, step::Stage},
     waits,
 };
 

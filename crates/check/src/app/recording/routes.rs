@@ -7,8 +7,8 @@ use percent_encoding::percent_decode;
 
 use crate::{
     app::{
-        project::recorded_request::RecordedRequest, run::step::Step,
-        testbed::database::table::Change,
+        model::{step::Step, table::Change},
+        project::recorded_request::RecordedRequest,
     },
     engine::text::shorten,
 };

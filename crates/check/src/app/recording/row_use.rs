@@ -4,10 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::{
     app::{
+        model::{
+            history::History,
+            statement::sql_tokenizer::VALUE_MAX,
+            table::{self, Change},
+        },
         project::ignored_data::Ignored,
-        run::history::Run,
-        statement::sql_tokenizer::VALUE_MAX,
-        testbed::database::table::{self, Change},
     },
     engine::text::shorten,
 };
@@ -28,7 +30,7 @@ pub(super) struct RowUse {
 }
 
 impl RowUse {
-    pub(super) fn of(run: &Run, ignored: &Ignored) -> Self {
+    pub(super) fn of(run: &History, ignored: &Ignored) -> Self {
         let mut used = Self::default();
         let is_reference = |column: &str| column.to_lowercase().ends_with("id");
         for Change { table, row, .. } in run

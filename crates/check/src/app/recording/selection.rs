@@ -10,14 +10,14 @@ use tokio::time::{Duration, Instant};
 
 use crate::app::{
     judge::success,
+    model::{history::History, ids::Role, statement::parsed::Label, step::Step},
     project::{ignored_data::Ignored, recorded_request::RecordedRequest},
     recording::{
         routes::Routes,
         row_use::{self, RowUse},
-        summary::RecordingSummary,
     },
-    run::{calibration::Calibration, history::Run, ids::Role, step::Step},
-    statement::parsed::Label,
+    results::recording_summary::RecordingSummary,
+    run::calibration::Calibration,
     waits,
 };
 
@@ -32,7 +32,7 @@ const DOMINANT_MIN: usize = 10;
 /// A request that has been relayed.
 pub(crate) struct Observed {
     pub request: RecordedRequest,
-    pub(super) run: Run,
+    pub(super) run: History,
     /// Whether it changed something.
     pub(super) writes: bool,
     /// Why it cannot be checked.
@@ -46,7 +46,7 @@ pub(crate) struct Observed {
 impl Observed {
     pub(super) fn new(
         mut request: RecordedRequest,
-        run: Run,
+        run: History,
         ignored: &Ignored,
         responded_at: Option<Instant>,
     ) -> Self {
@@ -271,7 +271,7 @@ pub(crate) struct WrittenTables {
 }
 
 impl WrittenTables {
-    pub(crate) fn of(run: &Run) -> Self {
+    pub(crate) fn of(run: &History) -> Self {
         let writes = || run.steps.iter().filter(|step| step.has_effect());
         let table = |step: &Step| step.statement.target.clone();
         Self {

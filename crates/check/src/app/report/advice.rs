@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use locklab_report::counted;
+
 use crate::app::{
     diagnosis::{
         explanation::{Anomaly, Candidate, Explanation, FixResult, Trial},
@@ -14,18 +16,20 @@ use crate::app::{
             record::Source,
         },
         gravity::{Gravity, Tier},
+    },
+    model::{
+        login::Login,
+        step::StepIndex,
         verdict::{Severity, Verdict},
     },
+    project::cast::Cast,
     report::{
         content::{DependencyContent, FindingContent, Fix, FixStatus},
         finding_title,
         transcript::Transcript,
     },
-    run::{cast::Cast, step::StepIndex},
-    search::findings::{Finding, FollowUp},
-    testbed::database::login::Login,
+    results::finding::{Finding, FollowUp},
 };
-use locklab_report::counted;
 
 const SOURCE_HINT: &str = "For source lines, make the application print the stack trace of an unexpected database error, \
     with the frames of your own code.";

@@ -1,24 +1,20 @@
 //! What a report says. `--json` prints it as it is.
 
+use locklab_report::counted;
 use serde::Serialize;
 
 use crate::{
     app::{
         diagnosis::{explanation::Anomaly, graph::DependencyKind, source_files::SourceLine},
-        judge::{
-            comparison::difference::Difference,
-            excuse::Excuse,
-            gap::Gap,
-            gravity::Tier,
+        judge::{comparison::difference::Difference, excuse::Excuse, gap::Gap, gravity::Tier},
+        model::{
+            step::StepIndex,
             verdict::{Severity, Verdict},
         },
-        recording::summary::{LeftOut, RecordingSummary},
-        run::step::StepIndex,
+        results::recording_summary::{LeftOut, RecordingSummary},
     },
     engine::{flags::shell_words, text::list},
 };
-
-use locklab_report::counted;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display)]
 #[serde(rename_all = "lowercase")]

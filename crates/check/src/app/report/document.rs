@@ -1,5 +1,7 @@
 //! The finished report of `check-app`.
 
+use locklab_report::{Report, ci::Case};
+use locklab_shop::backends::version::ServerVersion;
 use serde::Serialize;
 
 use crate::app::{
@@ -9,10 +11,8 @@ use crate::app::{
         headline, html, json_parts, junit_and_annotations, masking, scope,
         terminal::{self, Verbosity},
     },
-    search::findings::CheckResult,
+    results::check_result::CheckResult,
 };
-use locklab_report::{Report, ci::Case};
-use locklab_shop::backends::version::ServerVersion;
 
 const NAME: &str = "check-app";
 

@@ -1,5 +1,7 @@
 //! Puts the harm of a finding into words.
 
+use locklab_report::counted;
+
 use crate::{
     app::{
         judge::{
@@ -8,17 +10,20 @@ use crate::{
                 record::{CALL_ORDER, Source},
             },
             gravity,
-            outcome::UnhandledError,
+            outcome::{Run, UnhandledError},
+        },
+        model::{
+            ids::Role,
+            login::Login,
+            plan::FaultKind,
             verdict::{Severity, Verdict},
         },
+        project::cast::Cast,
         report::content::{DifferenceContent, Excerpt},
-        run::{cast::Cast, history::Run, ids::Role, plan::FaultKind},
-        search::findings::Finding,
-        testbed::database::login::Login,
+        results::finding::Finding,
     },
     engine::text::{list, shorten},
 };
-use locklab_report::counted;
 
 /// The most characters of a value that are displayed, and how many precede its first difference.
 const VALUE_MAX: usize = 36;

@@ -10,9 +10,10 @@ use crate::{
             excuse::Excuse,
             gap::{Gap, Gaps},
         },
-        recording::summary::RecordingSummary,
         report::content::Tally,
-        search::findings::{CheckResult, PairResult},
+        results::{
+            check_result::CheckResult, pair_result::PairResult, recording_summary::RecordingSummary,
+        },
     },
     engine::text::list,
 };

@@ -2,13 +2,17 @@
 
 use std::collections::BTreeSet;
 
+use locklab_report::counted;
+
 use crate::app::{
-    judge::{
-        gap::Gap,
+    judge::gap::Gap,
+    model::{
+        ids::Role,
         verdict::{Severity, Verdict},
     },
     project::{
         accepted::{self, AcceptedEntry},
+        cast::Cast,
         settings::Project,
     },
     report::{
@@ -19,10 +23,12 @@ use crate::app::{
         },
         finding_title, gaps_and_excuses, scope,
     },
-    run::{cast::Cast, ids::Role},
-    search::findings::{CheckResult, Finding, PairResult, Place},
+    results::{
+        check_result::{CheckResult, Place},
+        finding::Finding,
+        pair_result::PairResult,
+    },
 };
-use locklab_report::counted;
 
 /// The most reasons for an inconclusive result that are given, and the most pairs named for each.
 const DOUBTS_MAX: usize = 6;

@@ -2,16 +2,17 @@
 
 use std::{collections::BTreeSet, ffi::OsString};
 
+use locklab_report::html::linked;
 use maud::{Markup, PreEscaped, html};
 
 use crate::{
     app::{
-        judge::{comparison::difference::DifferenceKind, verdict::Severity},
+        judge::comparison::difference::DifferenceKind,
+        model::verdict::Severity,
         report::content::{Conclusion, Content, DifferenceContent, FindingContent, Line},
     },
     engine::flags::shell_words,
 };
-use locklab_report::html::linked;
 
 /// With more findings, the page begins with a list of them.
 const LISTED_FROM: usize = 2;

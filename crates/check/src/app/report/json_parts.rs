@@ -1,18 +1,18 @@
 //! The member `parts` of the JSON, whose checks also decide the exit code. Scripts select its items
 //! by the ids of `ids.txt`.
 
+use locklab_report::{Part, counted};
 use serde_json::json;
 
 use crate::app::{
-    judge::verdict::{Severity, Verdict},
+    model::verdict::{Severity, Verdict},
     project::settings::Project,
     report::{
         content::{Conclusion, Content, Fact, FindingContent, FixStatus, Line},
         finding_title,
     },
-    search::findings::{CheckResult, Finding},
+    results::{check_result::CheckResult, finding::Finding},
 };
-use locklab_report::{Part, counted};
 
 pub(super) const CHECKABLE: &str = "the application can be checked";
 

@@ -1,14 +1,15 @@
 //! The report as test cases for a CI system: one for each finding, and for each pair without one.
 
+use locklab_report::ci::{Case, Status};
+
 use crate::app::{
-    judge::verdict::{Severity, Verdict},
+    model::verdict::{Severity, Verdict},
     report::{
         content::{Conclusion, Content, FindingContent, PairContent},
         json_parts::CHECKABLE,
         terminal,
     },
 };
-use locklab_report::ci::{Case, Status};
 
 pub(super) fn of(content: &Content) -> Vec<Case> {
     let findings = content.findings.iter().filter(|it| it.severity != Severity::Note);

@@ -5,8 +5,8 @@ use std::iter;
 use crate::app::{
     judge::comparison::difference::{Difference, DifferenceKind},
     project::settings::Project,
-    recording::summary::RecordingSummary,
     report::content::{Content, DifferenceContent, FindingContent, Line, PairContent},
+    results::recording_summary::RecordingSummary,
 };
 
 pub(super) fn mask(content: &mut Content, project: &Project) {

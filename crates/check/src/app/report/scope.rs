@@ -2,23 +2,20 @@
 
 use std::collections::BTreeSet;
 
+use locklab_report::counted;
+
 use crate::{
     app::{
+        model::{coverage::Shard, ids::Role, statement::sql_facts::Kind},
         project::settings::Project,
         report::{
             content::{Fact, REFUSED},
             finding_title,
         },
-        run::ids::Role,
-        search::{
-            explorer::Shard,
-            findings::{CheckResult, PairResult},
-        },
-        statement::sql_facts::Kind,
+        results::{check_result::CheckResult, pair_result::PairResult},
     },
     engine::text::list,
 };
-use locklab_report::counted;
 
 const NOT_COMPARED: &str = "files, memory, the order of generated ids and of times, headers, calls \
     that bypass STUB_URL, TTLs, and Redis keys that are only appended to, incremented or changed by \

@@ -3,11 +3,12 @@
 use std::{collections::BTreeSet, ffi::OsString};
 
 use anstyle::{AnsiColor, Style};
+use locklab_report::{Report, counted};
 use textwrap::{Options, WordSeparator, WordSplitter, WrapAlgorithm};
 
 use crate::{
     app::{
-        judge::verdict::{Severity, Verdict},
+        model::verdict::{Severity, Verdict},
         report::content::{
             Conclusion, Content, Excerpt, Fact, FindingContent, Line, PairContent, REFUSED,
         },
@@ -17,7 +18,6 @@ use crate::{
         text::{elide, shorten},
     },
 };
-use locklab_report::{Report, counted};
 
 const WIDTH: std::ops::RangeInclusive<usize> = 40..=100;
 /// Without `--details`: the most differences after the first, and lines of a program's output.

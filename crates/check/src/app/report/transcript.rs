@@ -4,16 +4,16 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     judge::comparison::record::{Effect, Source},
-    report::content::Line,
-    run::{
-        cast::Cast,
+    model::{
         history::Event,
         ids::Slot,
         plan::FaultKind,
+        statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
         step::{Step, StepIndex, Tampering},
     },
-    search::findings::Finding,
-    statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
+    project::cast::Cast,
+    report::content::Line,
+    results::finding::Finding,
 };
 
 /// A shorter statement is shown whole.

@@ -14,17 +14,17 @@ use tokio::{
 use self::request_or_command::Execution;
 use crate::{
     app::{
-        judge::comparison::clock::{self, Clock},
-        proxy::gate::Traffic,
-        run::{
-            cast::Cast,
+        model::{
+            clock::{self, Clock},
             exchange::Exchange,
             history::Event,
             ids::{Position, Role, Slot},
             plan::{Fault, FaultKind, Pause, Plan},
+            statement::{parsed::Label, sql_facts::Kind},
             step::{Stage, Step, StepIndex, Tampering},
         },
-        statement::{parsed::Label, sql_facts::Kind},
+        project::cast::Cast,
+        proxy::gate::Traffic,
         testbed::{commands::Identity, servers::Testbed},
         waits::{self, Timing},
     },

@@ -1,6 +1,6 @@
 //! Whether an operation may have enqueued a job, so that an idle worker is suspicious.
 
-use crate::app::{proxy::idle_log::IdleLog, run::step::Step};
+use crate::app::{model::step::Step, proxy::idle_log::IdleLog};
 
 /// The Redis commands with which queues add a job, apart from scripts.
 const PUSHES: [&str; 5] = ["LPUSH", "PUBLISH", "RPUSH", "XADD", "ZADD"];

@@ -10,20 +10,18 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::{
     app::{
-        judge::{
-            comparison::clock::{self, Clock},
-            observation,
-            outcome::{Outcome, Violation},
+        model::{
+            clock::{self, Clock},
+            exit::Exit,
+            history::{self, Ending, FinalState, History, Violation},
+            ids::{Role, Slot},
+            plan::{FaultKind, Plan, TracedStep},
+            statement::parsed::{PLAIN_SETS, is_redis_read, is_redis_update},
         },
-        project::{ignored_data::Ignored, settings::Project},
+        project::{cast::Cast, ignored_data::Ignored, settings::Project},
         run::{
             actors::{Actors, Conditions, OperationState, Performed},
             calibration::Calibration,
-            cast::Cast,
-            exit::Exit,
-            history::{self, Ending, FinalState, Run},
-            ids::{Role, Slot},
-            plan::{FaultKind, Plan, TracedStep},
         },
         testbed::{commands::Identity, servers::Testbed},
         waits,
@@ -32,6 +30,7 @@ use crate::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured, inconclusive},
         process_group::Process,
+        redis_command::KeyId,
         scheduler::{self, Change, Deviation, Trace},
         text::shorten,
     },
@@ -85,13 +84,13 @@ impl<'a> Runner<'a> {
         Box::pin(self.testbed.reset(&|table| self.ignored.has(table), restarts)).await
     }
 
-    /// Runs a plan whose fault is a rejection. The run has its output, but no outcome.
+    /// Runs a plan whose fault is a rejection. The run has its output, but no final state.
     pub(crate) async fn probe(
         &mut self,
         cast: &Cast<'_>,
         plan: &Plan,
         conditions: &Conditions,
-    ) -> Measured<Run> {
+    ) -> Measured<History> {
         self.reset(cast).await?;
         let identities = self.prepare(cast).await?;
         let run = Box::pin(self.perform(cast, plan, conditions, &identities)).await?;
@@ -101,7 +100,7 @@ impl<'a> Runner<'a> {
     }
 
     /// Restarts the processes if an injected error has left them hanging, or holding locks.
-    async fn recover_from_error(&mut self, run: &Run) -> Measured<()> {
+    async fn recover_from_error(&mut self, run: &History) -> Measured<()> {
         let has_open_transaction =
             self.testbed.gate().borrow().clients.values().any(|it| it.transactions > 0);
         let has_exited = self.testbed.processes.values().flatten().any(|it| it.status().is_some());
@@ -111,7 +110,7 @@ impl<'a> Runner<'a> {
         Ok(())
     }
 
-    pub(crate) async fn run(&mut self, cast: &Cast<'_>, plan: &Plan) -> Measured<Run> {
+    pub(crate) async fn run(&mut self, cast: &Cast<'_>, plan: &Plan) -> Measured<History> {
         self.run_under(cast, plan, &Conditions::default()).await
     }
 
@@ -120,7 +119,7 @@ impl<'a> Runner<'a> {
         cast: &Cast<'_>,
         plan: &Plan,
         conditions: &Conditions,
-    ) -> Measured<Run> {
+    ) -> Measured<History> {
         let started = Instant::now();
         if self.cutoff.take_if(|cutoff| *cutoff < started).is_some() {
             return inconclusive("the turn of this pair is over");
@@ -156,7 +155,6 @@ impl<'a> Runner<'a> {
         self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
         self.require_same_schema(&run, conditions).await?;
         run.state = Box::pin(self.read_state(&run, clock)).await?;
-        observation::observe(&mut run, cast, &self.ignored);
         if !conditions.is_warm_up {
             self.calibration.background.check(&self.testbed, &self.ignored)?;
         }
@@ -212,14 +210,14 @@ impl<'a> Runner<'a> {
         Err(self.testbed.explain(&reason, slot, Some(prepare)).await)
     }
 
-    /// Everything of a run but its outcome.
+    /// Everything of a run but its final state.
     async fn perform(
         &mut self,
         cast: &Cast<'_>,
         plan: &Plan,
         conditions: &Conditions,
         identities: &BTreeMap<Role, Identity>,
-    ) -> Measured<Run> {
+    ) -> Measured<History> {
         let processes = &self.testbed.processes;
         let offsets = EnumMap::from_fn(|slot: Slot| {
             processes[slot].as_ref().map_or(0, Process::output_length)
@@ -260,7 +258,7 @@ impl<'a> Runner<'a> {
             let footprint = history::footprint(&steps, index);
             (TracedStep { id, position, pauses_before, footprint, is_uncontended }, index)
         };
-        Ok(Run {
+        Ok(History {
             plan: plan.clone(),
             fault,
             trace: performed.into_iter().zip(trace.steps).map(traced).collect(),
@@ -271,13 +269,16 @@ impl<'a> Runner<'a> {
             endings,
             logs: Slot::ALL.into_iter().filter_map(log).collect(),
             state: FinalState::default(),
-            outcome: Outcome::default(),
             longest_sleep,
         })
     }
 
     /// The undo log would miss the rows of a new table, and could not remove it.
-    async fn require_same_schema(&mut self, run: &Run, conditions: &Conditions) -> Measured<()> {
+    async fn require_same_schema(
+        &mut self,
+        run: &History,
+        conditions: &Conditions,
+    ) -> Measured<()> {
         let has_definition = run.steps.iter().any(|step| step.statement.facts.is_definition);
         if self.testbed.has_undo_log && (conditions.is_warm_up || has_definition) {
             for store in &mut self.testbed.stores {
@@ -289,7 +290,7 @@ impl<'a> Runner<'a> {
         Ok(())
     }
 
-    async fn read_state(&mut self, run: &Run, clock: Clock) -> Measured<FinalState> {
+    async fn read_state(&mut self, run: &History, clock: Clock) -> Measured<FinalState> {
         let calls = self.testbed.gate().borrow().calls.clone();
         let mut state = FinalState {
             clock,
@@ -304,7 +305,7 @@ impl<'a> Runner<'a> {
         if run.plan.order.contains(&Role::Worker) {
             state.delay_queues = redis.delay_queues().await?;
         }
-        let own = observation::cache_keys(run);
+        let own = cache_keys(run);
         state.has_unread_keys = own.len() > KEYS_MAX;
         let known = &mut self.calibration.keys;
         known.extend(own.iter().take(REMEMBERED_KEYS_MAX.saturating_sub(known.len())).cloned());
@@ -330,7 +331,7 @@ impl<'a> Runner<'a> {
     }
 
     /// Adds the response and the output of an operation in this run to the reason for a failure.
-    pub(crate) async fn explain(&self, reason: &str, run: &Run, role: Role) -> Inconclusive {
+    pub(crate) async fn explain(&self, reason: &str, run: &History, role: Role) -> Inconclusive {
         let Inconclusive(mut text) = self.testbed.explain(reason, role.slot(), None).await;
         let ending = run.endings.get(&role);
         let output = ending
@@ -363,4 +364,26 @@ async fn ending(operation: &OperationState) -> Ending {
         stderr,
         at: operation.ended,
     }
+}
+
+/// The Redis keys that operations overwrite, or read and then change.
+fn cache_keys(run: &History) -> BTreeSet<KeyId> {
+    let mut read: BTreeSet<(Slot, KeyId)> = BTreeSet::new();
+    let mut keys = BTreeSet::new();
+
+    for (_, step) in run.performed() {
+        for (name, key) in &step.statement.commands {
+            let key = (step.database, key.clone());
+            if is_redis_read(name) {
+                read.insert((step.slot, key));
+            } else if PLAIN_SETS.contains(&name.as_str())
+                || step.slot.is_operation() && is_redis_update(name)
+                || step.statement.is_redis_claim()
+                || read.contains(&(step.slot, key.clone()))
+            {
+                keys.insert(key);
+            }
+        }
+    }
+    keys
 }

@@ -6,13 +6,15 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
+        model::{
+            history::History,
+            statement::{
+                parsed::{Label, is_redis_update},
+                sql_facts::Kind,
+            },
+        },
         project::ignored_data::Ignored,
         proxy::idle_log::IdleStatement,
-        run::history::Run,
-        statement::{
-            parsed::{Label, is_redis_update},
-            sql_facts::Kind,
-        },
         testbed::servers::Testbed,
         waits,
     },
@@ -40,7 +42,7 @@ impl Background {
         &mut self,
         testbed: &Testbed<'_>,
         ignored: &Ignored,
-        run: &Run,
+        run: &History,
     ) -> Measured<Duration> {
         let goes_on = |it: &IdleStatement| {
             it.is_periodic()

@@ -10,21 +10,26 @@ use crate::{
         diagnosis::{anomaly, explanation::Anomaly},
         judge::{
             baseline::{Baseline, Known},
-            comparison::clock::{self, Clock},
             evidence::Examination,
             excuse,
-            verdict::Verdict,
+            outcome::Run,
             verdict_rules::Harm,
+        },
+        model::{
+            clock::{self, Clock},
+            ids::Role,
+            plan::{Pause, Plan},
+            statement::reply::Conflict,
+            verdict::Verdict,
         },
         run::{
             actors::{Conditions, Pace},
-            history::Run,
-            ids::Role,
-            plan::{Pause, Plan},
             runner::Runner,
         },
-        search::serial_runs::{self, sample},
-        statement::reply::Conflict,
+        search::{
+            runs,
+            serial_runs::{self, sample},
+        },
         waits,
     },
     engine::inconclusive::{Measured, inconclusive},
@@ -90,7 +95,7 @@ pub(super) async fn investigate(
                 if replays.len() == count {
                     return Ok(());
                 }
-                replays.push(runner.run_under(&baseline.cast, &run.plan, &conditions).await?);
+                replays.push(runs::run_under(runner, baseline, &run.plan, &conditions).await?);
             }
             replays.clear();
         }
@@ -105,7 +110,7 @@ pub(super) async fn investigate(
     let varies = baseline.judge.depends_on_chance() || baseline.order_varies;
     let replays_max = if varies { VARYING_REPLAYS_MAX } else { REPLAYS_MAX };
     while replays.len() < replays_max && !baseline.is_reproduced(&harm, replays) {
-        replays.push(runner.run_under(&baseline.cast, &run.plan, &conditions).await?);
+        replays.push(runs::run_under(runner, baseline, &run.plan, &conditions).await?);
     }
     *has_late_job = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
     Ok(())
@@ -134,7 +139,7 @@ async fn control_runs(
         if !delays.is_empty() && run.steps_of(role).all(|step| step.reply.conflict().is_none()) {
             let conditions = Conditions { delays, ..Conditions::default() };
             controls.push(
-                runner.run_under(&baseline.cast, &baseline.cast.alone(role), &conditions).await?,
+                runs::run_under(runner, baseline, &baseline.cast.alone(role), &conditions).await?,
             );
         }
     }
@@ -248,7 +253,7 @@ async fn add_request_orders(
         }
         plans.sort_by_key(|plan| (plan.order != run.plan.order, plan.pauses.len()));
         for plan in plans.iter().take(REQUEST_ORDERS_MAX) {
-            let whole = runner.run(&baseline.cast, plan).await?;
+            let whole = runs::run(runner, baseline, plan).await?;
             let outcome = &whole.outcome;
             if whole.is_complete() && outcome.succeeded.len() < 2 && outcome.errors.is_empty() {
                 baseline.add_reference(whole);

@@ -5,15 +5,23 @@ use std::collections::BTreeSet;
 use crate::{
     app::{
         diagnosis::explanation::{Candidate, FixResult, Trial},
-        judge::{baseline::Baseline, gravity::Tier, verdict::Severity},
+        judge::{baseline::Baseline, gravity::Tier, outcome::Run},
+        model::{
+            coverage::Shard,
+            ids::Role,
+            plan::Plan,
+            statement::{parsed::Label, reply::Conflict},
+            step::Step,
+            verdict::Severity,
+        },
         proxy::gate::Rewrite,
-        run::{actors::Pace, history::Run, ids::Role, plan::Plan, runner::Runner, step::Step},
+        results::finding::Finding,
+        run::{actors::Pace, runner::Runner},
         search::{
-            explorer::{Depth, Explorer, Shard},
-            findings::Finding,
+            explorer::{Depth, Explorer},
+            runs,
             serial_runs::{self, sample},
         },
-        statement::{parsed::Label, reply::Conflict},
     },
     engine::inconclusive::Measured,
 };
@@ -116,7 +124,7 @@ impl FixTrial<'_, '_> {
             |run: &Run| run.steps.iter().filter(|step| step.statement.label() == label).count();
         for first in Role::OPERATIONS {
             let before = self.baseline.starting_with(first);
-            if count(&self.runner.run(&self.baseline.cast, &before.plan).await?) < count(before) {
+            if count(&runs::run(self.runner, self.baseline, &before.plan).await?) < count(before) {
                 return self.runner.testbed.stop_all().await;
             }
         }
@@ -126,12 +134,12 @@ impl FixTrial<'_, '_> {
     /// A run with the fix. If a connection had prepared the statement without it, the applications
     /// are restarted, and the run is repeated.
     async fn run_fixed(&mut self, plan: &Plan, label: Option<Label>) -> Measured<Run> {
-        let run = self.runner.run(&self.baseline.cast, plan).await?;
+        let run = runs::run(self.runner, self.baseline, plan).await?;
         if !run.steps.iter().any(|step| Some(step.statement.label()) == label) {
             return Ok(run);
         }
         self.runner.testbed.stop_all().await?;
-        self.runner.run(&self.baseline.cast, plan).await
+        runs::run(self.runner, self.baseline, plan).await
     }
 
     /// `label` is that of the statement which the fix rewrites.

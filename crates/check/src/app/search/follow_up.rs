@@ -2,13 +2,14 @@
 
 use crate::{
     app::{
-        diagnosis::{explanation::FixResult, source_lines::SourceLines},
-        judge::verdict::Severity,
-        search::{
-            findings::{CheckResult, Finding, PairResult, Place},
-            fix_trial::FixTrial,
-            pairs::Check,
+        diagnosis::explanation::FixResult,
+        model::verdict::Severity,
+        results::{
+            check_result::{CheckResult, Place},
+            finding::Finding,
+            pair_result::PairResult,
         },
+        search::{fix_trial::FixTrial, pairs::Check, source_probe},
     },
     engine::inconclusive::Measured,
 };
@@ -49,11 +50,11 @@ impl Check<'_> {
     async fn find_source_lines(&mut self, places: &[Place]) -> Measured<()> {
         for &Place { pair, index } in places {
             self.context.progress("Finding the source lines");
-            let PairResult { baseline, findings, calibration, .. } = &mut self.result.pairs[pair];
+            let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
             let Finding { run, diagnosis, follow_up, .. } = &mut findings[index];
-            self.runners[0].calibration = calibration.clone();
+            self.runners[0].calibration = self.calibrations[pair].clone();
             follow_up.sources =
-                SourceLines::find(&mut self.runners[0], &baseline.cast, run, &diagnosis.culprits)
+                source_probe::find(&mut self.runners[0], &baseline.cast, run, &diagnosis.culprits)
                     .await?;
         }
         Ok(())
@@ -84,8 +85,8 @@ impl Check<'_> {
         for Place { pair, index } in places {
             preview(self.result());
             self.context.progress("Trying a fix");
-            let PairResult { baseline, findings, calibration, .. } = &mut self.result.pairs[pair];
-            self.runners[0].calibration = calibration.clone();
+            let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
+            self.runners[0].calibration = self.calibrations[pair].clone();
             let fix =
                 FixTrial { runner: &mut self.runners[0], baseline, finding: &findings[index] }
                     .run()

@@ -7,15 +7,17 @@ use futures_util::future::try_join_all;
 use crate::{
     app::{
         judge::{baseline::Baseline, success},
-        run::{
-            actors::Conditions, calibration::Calibration, cast::Cast, history::Run, ids::Role,
-            runner::Runner,
+        model::{
+            ids::Role,
+            statement::{footprint::Footprint, parsed::Label},
         },
-        search::{
-            findings::{CheckResult, PairResult, Skip},
-            serial_runs,
+        project::cast::Cast,
+        results::{
+            check_result::CheckResult,
+            pair_result::{PairResult, Skip},
         },
-        statement::{footprint::Footprint, parsed::Label},
+        run::{actors::Conditions, calibration::Calibration, runner::Runner},
+        search::{runs, serial_runs},
     },
     engine::inconclusive::{Measured, inconclusive},
 };
@@ -24,6 +26,7 @@ use crate::{
 pub(super) async fn measure<'a>(
     runners: &mut [Runner<'a>],
     result: &mut CheckResult<'a>,
+    calibrations: &[Calibration],
     cast: &Cast<'a>,
     learned: Option<Calibration>,
 ) -> Measured<Option<PairResult<'a>>> {
@@ -31,20 +34,20 @@ pub(super) async fn measure<'a>(
     let context = runner.testbed.context;
     context.progress(format!("Running {} without concurrency", cast.name()));
     let own = Role::OPERATIONS.map(|role| {
-        let is_own = |pair: &&PairResult<'_>| {
+        let is_own = |(pair, _): &(&PairResult<'_>, _)| {
             pair.baseline
                 .cast
                 .operations()
                 .all(|(_, operation)| ptr::eq(operation, cast.operation(role)))
         };
-        result.pairs.iter().find(is_own).filter(|_| !cast.has_one_operation())
+        result.pairs.iter().zip(calibrations).find(is_own).filter(|_| !cast.has_one_operation())
     });
     let mut known = None;
     if let Some(visitor) = cast.operation(Role::B).recorded() {
         runner.calibration = own
             .into_iter()
             .flatten()
-            .fold(learned.unwrap_or_default(), |known, pair| known.with(&pair.calibration));
+            .fold(learned.unwrap_or_default(), |known, (_, calibration)| known.with(calibration));
         if !cast.has_one_operation()
             && !success::is_replayed(
                 visitor,
@@ -59,14 +62,14 @@ pub(super) async fn measure<'a>(
         if !mem::take(&mut runner.calibration.must_watch) || !cast.has_one_operation() {
             known = serial_runs::measure_known(runner, cast.clone(), [true; 2]).await?;
         }
-    } else if let [Some(first), Some(second)] = own {
+    } else if let [Some((first, first_calibration)), Some((second, second_calibration))] = own {
         if context.project.invariants.is_empty()
             && !footprint(first).conflicts_with(&footprint(second))
         {
             result.independent.push(cast.clone());
             return Ok(None);
         }
-        let calibration = first.calibration.clone().with(&second.calibration);
+        let calibration = first_calibration.clone().with(second_calibration);
         runner.calibration = learned.clone().unwrap_or(calibration);
         runner.calibration.is_relayed |= cast.has_prepare() && context.project.serve.is_some();
         let succeeds = |pair: &PairResult<'_>, role| {
@@ -99,15 +102,13 @@ pub(super) async fn measure<'a>(
             baseline?
         }
     };
-    let mut pair = PairResult::new(baseline);
-    pair.calibration = runner.calibration.clone();
-    Ok(Some(pair))
+    Ok(Some(PairResult::new(baseline)))
 }
 
 /// What an operation and its jobs read and write when it runs against itself.
 fn footprint(pair: &PairResult<'_>) -> Footprint {
     let mut footprint = Footprint::default();
-    let steps = pair.baseline.serial.iter().flat_map(Run::performed);
+    let steps = pair.baseline.serial.iter().flat_map(|run| run.performed());
     steps.for_each(|(traced, _)| footprint.extend(&traced.footprint));
     // An operation that was refused has not shown what it does.
     footprint.is_unknown |= pair.skip == Some(Skip::Refused);
@@ -130,8 +131,8 @@ pub(super) async fn warm_up_others(
         runner.run_under(cast, &cast.starting_with(Role::A), &warm_up).await?;
         runner.testbed.gate().forget_idle_statements();
         Measured::Ok([
-            runner.run(cast, &cast.starting_with(Role::A)).await?,
-            runner.run(cast, &cast.starting_with(Role::B)).await?,
+            runs::run(runner, baseline, &cast.starting_with(Role::A)).await?,
+            runs::run(runner, baseline, &cast.starting_with(Role::B)).await?,
         ])
     });
     for (role, run) in try_join_all(runs)

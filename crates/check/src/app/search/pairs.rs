@@ -2,23 +2,22 @@
 
 use std::{mem, ptr};
 
-use tokio::time::{Duration, Instant};
-
 use locklab_report::{counted, provenance};
+use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        judge::verdict::Severity,
-        project::settings::Project,
-        run::{
-            calibration::Calibration,
-            cast::Cast,
-            enqueueing::may_enqueue,
+        model::{
             ids::{Role, Slot},
-            runner::Runner,
+            verdict::Severity,
         },
+        project::{cast::Cast, settings::Project},
+        results::{
+            check_result::{CheckResult, TestbedFacts},
+            pair_result::{PairResult, Skip},
+        },
+        run::{calibration::Calibration, enqueueing::may_enqueue, runner::Runner},
         search::{
-            findings::{CheckResult, OUT_OF_TIME, PairResult, Skip, TestbedFacts},
             measurement,
             schedules::{Announce, Phase, Search},
             turns::{Turn, Turns},
@@ -28,6 +27,10 @@ use crate::{
     },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
+
+/// Why a pair has no verdict, if the time was up.
+pub(super) const OUT_OF_TIME: &str =
+    "--time was up before its first schedule. Raise --time, or select fewer operations with --only";
 
 /// How often a pair starts over, after a write came too late or the application kept state.
 const RESTARTS_MAX: usize = 2;
@@ -42,6 +45,8 @@ pub(crate) struct Check<'a> {
     pub context: &'a Context<'a>,
     pub runners: Vec<Runner<'a>>,
     pub result: CheckResult<'a>,
+    /// That of each pair of the result.
+    pub calibrations: Vec<Calibration>,
     turns: Turns<'a>,
     /// How many pairs there are.
     count: usize,
@@ -80,7 +85,14 @@ impl<'a> Check<'a> {
             timestamp,
             testbed: TestbedFacts::default(),
         };
-        let mut check = Self { context, runners, result, turns: Turns::default(), count: 0 };
+        let mut check = Self {
+            context,
+            runners,
+            result,
+            calibrations: Vec::new(),
+            turns: Turns::default(),
+            count: 0,
+        };
         casts(context.project).into_iter().for_each(|cast| check.add(cast, 0, None));
         Ok(check)
     }
@@ -95,6 +107,7 @@ impl<'a> Check<'a> {
     pub(super) fn clear(&mut self) {
         self.count = 0;
         self.result.pairs.clear();
+        self.calibrations.clear();
         self.result.unchecked.clear();
         self.result.aborted = None;
         if let Some(recording) = &mut self.result.recording {
@@ -114,11 +127,7 @@ impl<'a> Check<'a> {
             .filter(|(label, _)| traffic.background.contains(label));
         self.result.testbed = TestbedFacts {
             versions: testbed.versions.clone(),
-            restart_reason: self
-                .result
-                .pairs
-                .iter()
-                .find_map(|pair| pair.calibration.restart_reason.clone()),
+            restart_reason: self.calibrations.iter().find_map(|it| it.restart_reason.clone()),
             copy_reason: self.context.copy_reason(),
             is_seed_reused: testbed.seed.as_ref().is_some_and(|seed| seed.is_reused),
             background_statements: traffic.background.len(),
@@ -198,7 +207,7 @@ impl<'a> Check<'a> {
                 > 0;
             let Some(turn) = self.turns.front() else { break };
             if let Some(pair) = turn.pair.filter(|_| turn.phase.is_some()) {
-                self.result.pairs[pair].calibration = self.runners[0].calibration.clone();
+                self.calibrations[pair] = self.runners[0].calibration.clone();
             }
             let reason = match turned {
                 Ok(Turned::Paused { has_failure, has_suspect }) => {
@@ -251,22 +260,29 @@ impl<'a> Check<'a> {
 
     async fn take_turn(&mut self, announce: Announce<'_>) -> Measured<Turned> {
         let end = self.end();
-        let Self { turns, result, runners, .. } = self;
+        let Self { turns, result, runners, calibrations, .. } = self;
         let Some(turn) = turns.next() else { return Ok(Turned::Ended) };
         let pair = match turn.pair.filter(|_| turn.phase.is_some()) {
             Some(pair) => {
-                runners[0].calibration = result.pairs[pair].calibration.clone();
+                runners[0].calibration = calibrations[pair].clone();
                 pair
             }
             None => {
-                let Some(measured) =
-                    measurement::measure(runners, result, &turn.cast, turn.calibration.take())
-                        .await?
+                let Some(measured) = measurement::measure(
+                    runners,
+                    result,
+                    calibrations,
+                    &turn.cast,
+                    turn.calibration.take(),
+                )
+                .await?
                 else {
                     return Ok(Turned::Ended);
                 };
                 let pair = *turn.pair.get_or_insert(result.pairs.len());
-                result.pairs.splice(pair..result.pairs.len().min(pair + 1), [measured]);
+                let place = pair..result.pairs.len().min(pair + 1);
+                result.pairs.splice(place.clone(), [measured]);
+                calibrations.splice(place, [runners[0].calibration.clone()]);
                 pair
             }
         };

@@ -7,13 +7,10 @@ use tokio::time::{self, Instant};
 use crate::{
     app::{
         judge::success,
-        project::operation::Operation,
+        model::{history::History, ids::Role, statement::parsed::Label},
+        project::{cast::Cast, operation::Operation},
         recording::selection::{Selection, WrittenTables},
-        run::{
-            actors::Conditions, calibration::Calibration, cast::Cast, history::Run, ids::Role,
-            runner::Runner,
-        },
-        statement::parsed::Label,
+        run::{actors::Conditions, calibration::Calibration, runner::Runner},
         waits,
     },
     engine::{
@@ -146,7 +143,7 @@ async fn replay(
     runner: &mut Runner<'_>,
     cast: &Cast<'_>,
     role: Role,
-) -> Measured<Result<Run, (Option<u16>, String)>> {
+) -> Measured<Result<History, (Option<u16>, String)>> {
     let conditions = Conditions { is_warm_up: true, ..Conditions::default() };
     let run = match runner.run_under(cast, &cast.alone(role), &conditions).await {
         Ok(run) => run,

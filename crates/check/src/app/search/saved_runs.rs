@@ -10,13 +10,14 @@ use crate::{
         judge::{
             baseline::Baseline,
             evidence::{Entry, Evidence},
-            observation,
-            verdict::Verdict,
         },
-        project::{ignored_data::Ignored, settings::Project},
-        run::cast::Cast,
-        search::findings::{CheckResult, Finding, FollowUp, PairResult, Progress, TestbedFacts},
-        statement::catalog::Catalog,
+        model::{statement::catalog::Catalog, verdict::Verdict},
+        project::{cast::Cast, ignored_data::Ignored, settings::Project},
+        results::{
+            check_result::{CheckResult, TestbedFacts},
+            finding::{Finding, FollowUp},
+            pair_result::{PairResult, Progress},
+        },
     },
     engine::inconclusive::Measured,
 };
@@ -89,20 +90,16 @@ impl SavedResult {
                 .evidence
                 .runs_mut()
                 .into_iter()
-                .for_each(|run| run.parse_again(project.db, &catalog));
+                .for_each(|run| run.history.parse_again(project.db, &catalog));
             let serial = mem::take(&mut saved.evidence.serial);
-            let baseline = Baseline::new(
-                cast(saved.cast),
-                ignored.clone(),
-                serial,
-                saved.evidence.order_varies,
-            );
+            let baseline =
+                Baseline::new(cast(saved.cast), &ignored, serial, saved.evidence.order_varies);
 
             let mut pair = PairResult::new(baseline);
             pair.progress = saved.progress;
             for mut entry in saved.evidence.entries {
                 for run in entry.runs_mut() {
-                    observation::observe(run, &pair.baseline.cast, &ignored);
+                    pair.baseline.observer.update(run);
                 }
                 match entry {
                     Entry::Reference(run) => pair.baseline.add_reference(run),

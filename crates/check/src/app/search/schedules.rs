@@ -11,31 +11,33 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        judge::{
-            evidence::Examination,
-            excuse::Excuse,
-            verdict::{Severity, Verdict},
-            verdict_rules::Harm,
-        },
-        run::{
-            actors::{Conditions, Pace},
-            cast::Cast,
-            history::Run,
+        judge::{evidence::Examination, excuse::Excuse, outcome::Run, verdict_rules::Harm},
+        model::{
+            coverage::Budget,
             ids::{Role, Slot},
             plan::{Fault, FaultKind, Pause, Plan, TracedStep},
             replay_flag::Replay,
-            runner::Runner,
+            statement::{
+                parsed::{Label, is_redis_update},
+                sql_facts::Kind,
+            },
             step::Step,
+            verdict::{Severity, Verdict},
+        },
+        project::cast::Cast,
+        results::{
+            finding::Finding,
+            pair_result::{PairResult, Progress},
+        },
+        run::{
+            actors::{Conditions, Pace},
+            runner::Runner,
         },
         search::{
             confirmation,
-            explorer::{Budget, Depth, Explorer},
-            findings::{Finding, PairResult, Progress},
+            explorer::{Depth, Explorer},
+            runs,
             serial_runs::{self, sample},
-        },
-        statement::{
-            parsed::{Label, is_redis_update},
-            sql_facts::Kind,
         },
         waits,
     },
@@ -171,7 +173,7 @@ impl Search<'_, '_> {
             && !runner.project().invariants.is_empty()
             && self.result.findings.is_empty()
         {
-            let alone = runner.run(&baseline.cast, &baseline.cast.alone(Role::A)).await?;
+            let alone = runs::run(runner, baseline, &baseline.cast.alone(Role::A)).await?;
             if alone.outcome.violation.is_some() {
                 baseline.add_reference(alone.clone());
                 self.examine(alone, &Conditions::default()).await?;
@@ -201,7 +203,8 @@ impl Search<'_, '_> {
         for pass in 0..if varies { VARYING_REPLAY_PASSES } else { REPLAY_PASSES } {
             self.runners[0].testbed.context.progress("Replaying the schedule");
             let run =
-                self.runners[0].run_under(&self.result.baseline.cast, &plan, &conditions).await?;
+                runs::run_under(&mut self.runners[0], &self.result.baseline, &plan, &conditions)
+                    .await?;
             if pass == 0 {
                 if !run.is_complete() {
                     return Ok(false);
@@ -261,7 +264,8 @@ impl Search<'_, '_> {
             .progress(format!("Interrupting {}", self.result.baseline.cast.title(Slot::A)));
         let conditions = self.conditions(Some(fault));
         let plan = self.plan_with(Some(fault), Role::A);
-        let run = self.runners[0].run_under(&self.result.baseline.cast, &plan, &conditions).await?;
+        let run = runs::run_under(&mut self.runners[0], &self.result.baseline, &plan, &conditions)
+            .await?;
         self.result.progress.faults_left_out -= 1;
         if !run.is_complete() {
             self.result.progress.faults_missed += 1;
@@ -293,7 +297,7 @@ impl Search<'_, '_> {
         let calibration = self.runners[0].calibration.clone();
         let runs = self.runners.iter_mut().zip(&plans).map(|(runner, plan)| {
             runner.calibration.clone_from(&calibration);
-            runner.run(cast, plan)
+            runs::run(runner, &self.result.baseline, plan)
         });
         for run in try_join_all(runs).await? {
             // The schedules so far have run only once, which is then too few.
@@ -321,7 +325,7 @@ impl Search<'_, '_> {
         };
         for _ in 1..rounds {
             if self.result.failures().next().is_none() && self.result.suspect.is_none() {
-                let run = self.runners[0].run(&self.result.baseline.cast, plan).await?;
+                let run = runs::run(&mut self.runners[0], &self.result.baseline, plan).await?;
                 self.examine(run, &Conditions::default()).await?;
             }
         }
@@ -417,7 +421,8 @@ impl Search<'_, '_> {
             self.runners[0].testbed.context.progress("Finding where the window closes");
             let middle = failing.midpoint(passing);
             let run =
-                self.runners[0].run(&baseline.cast, &serial.plan.with(later[middle].0.id)).await?;
+                runs::run(&mut self.runners[0], baseline, &serial.plan.with(later[middle].0.id))
+                    .await?;
             let is_same = |it: &Harm| {
                 it.verdict == finding.harm.verdict && finding.harm.is_covered_by([it].into_iter())
             };

@@ -6,18 +6,17 @@ use crate::{
     app::{
         judge::{
             baseline::Baseline,
-            observation,
+            observation::Observer,
+            outcome::Run,
             repeatability::{self, are_alike},
         },
+        model::{ids::Role, plan::Plan, step::Step},
+        project::cast::Cast,
         run::{
             actors::{Conditions, Pace},
-            cast::Cast,
-            history::Run,
-            ids::Role,
-            plan::Plan,
             runner::Runner,
-            step::Step,
         },
+        search::runs,
         testbed::exit_code_probe,
     },
     engine::inconclusive::{Inconclusive, Measured},
@@ -39,7 +38,7 @@ pub(super) async fn measure<'a>(runner: &mut Runner<'_>, cast: Cast<'a>) -> Meas
     if let Err((run, _)) = &serial
         && restart_from_now(runner, &warm_up, run)
     {
-        let first = runner.run(&cast, &warm_up.plan).await?;
+        let first = runs::initial(runner, &cast, &warm_up.plan).await?;
         serial = serial_runs(runner, &cast, first, &warm_up, must_succeed).await?;
     }
     let serial = match serial {
@@ -64,7 +63,7 @@ pub(super) async fn measure_known<'a>(
 ) -> Measured<Option<Baseline<'a>>> {
     let mut serial = Vec::new();
     for (first, succeeds) in Role::OPERATIONS.into_iter().zip(succeeds) {
-        let run = runner.run(&cast, &cast.starting_with(first)).await?;
+        let run = runs::initial(runner, &cast, &cast.starting_with(first)).await?;
         if run.outcome.succeeded.contains(&first) != succeeds {
             return Ok(None);
         }
@@ -83,7 +82,7 @@ async fn baseline<'a>(
     order_varies: bool,
 ) -> Measured<Baseline<'a>> {
     serial.iter().for_each(|run| learn_timing(runner, run));
-    let mut baseline = Baseline::new(cast, runner.ignored.clone(), serial, order_varies);
+    let mut baseline = Baseline::new(cast, &runner.ignored, serial, order_varies);
     // Two operations may cancel each other out.
     let may_cancel =
         !baseline.has_effects() && baseline.serial[0].steps.iter().any(Step::has_effect);
@@ -116,7 +115,7 @@ pub(super) async fn complete(
         let Some((plan, _)) = plans.find(|attempt| tried.insert(attempt.clone())) else { break };
         sample(runner, baseline, &plan, Pace::Usual).await?;
         if plan.swaps_workers {
-            observation::observe(run, &baseline.cast, &baseline.ignored);
+            baseline.observer.update(run);
         }
     }
     Ok(())
@@ -128,7 +127,7 @@ pub(super) async fn is_repeatable(
     baseline: &Baseline<'_>,
 ) -> Measured<bool> {
     let first = baseline.starting_with(Role::A);
-    let run = runner.run(&baseline.cast, &first.plan).await?;
+    let run = runs::run(runner, baseline, &first.plan).await?;
     if run.outcome.succeeded.contains(&Role::A) == first.outcome.succeeded.contains(&Role::A) {
         return Ok(true);
     }
@@ -146,7 +145,7 @@ pub(super) async fn sample(
     pace: Pace,
 ) -> Measured<()> {
     let conditions = Conditions { pace, ..Conditions::default() };
-    let run = runner.run_under(&baseline.cast, plan, &conditions).await?;
+    let run = runs::run_under(runner, baseline, plan, &conditions).await?;
     if run.is_complete() {
         learn_timing(runner, &run);
         baseline.add_reference(run);
@@ -162,14 +161,15 @@ async fn warm_up(runner: &mut Runner<'_>, cast: &Cast<'_>) -> Measured<Run> {
     runner.testbed.gate().forget_idle_statements();
     let job_gap = runner.calibration.timing.job_gap;
     let conditions = Conditions { is_watched: true, is_warm_up: true, ..Conditions::default() };
-    let run = runner.run_under(cast, &plan, &conditions).await?;
+    let history = runner.run_under(cast, &plan, &conditions).await?;
+    let run = Observer::new(cast, &runner.ignored, &[]).observe(history);
     learn_timing(runner, &run);
     let calibration = &mut runner.calibration;
     let linger = calibration.background.learn(&runner.testbed, &runner.ignored, &run)?;
     // The operations of that run may have overlapped.
     let has_slowed = linger > calibration.timing.linger || calibration.timing.job_gap > job_gap;
     calibration.timing.linger = calibration.timing.linger.max(linger);
-    if has_slowed { runner.run(cast, &plan).await } else { Ok(run) }
+    if has_slowed { runs::initial(runner, cast, &plan).await } else { Ok(run) }
 }
 
 fn learn_timing(runner: &mut Runner<'_>, run: &Run) {
@@ -187,14 +187,14 @@ async fn first_sample(runner: &mut Runner<'_>, cast: &Cast<'_>, warm_up: &Run) -
     let plan = &warm_up.plan;
     let tries_relay = runner.project().serve.is_some() && !runner.calibration.is_relayed;
     runner.calibration.is_relayed |= tries_relay;
-    let mut run = runner.run(cast, plan).await?;
+    let mut run = runs::initial(runner, cast, plan).await?;
     if tries_relay
         && !are_alike(warm_up, &run)
         && !run.exchanges.is_empty()
         && warm_up.exchanges.is_empty()
     {
         runner.calibration.is_relayed = false;
-        let direct = runner.run(cast, plan).await?;
+        let direct = runs::initial(runner, cast, plan).await?;
         // With the same statements, the difference is chance.
         let is_chance = direct.outcome.succeeded == run.outcome.succeeded
             && repeatability::skipped_steps(&direct, &run).next().is_none();
@@ -208,7 +208,7 @@ async fn first_sample(runner: &mut Runner<'_>, cast: &Cast<'_>, warm_up: &Run) -
         || has_other_steps && !are_alike(warm_up, &run)
         || repeatability::cached_read(warm_up, &run).is_some();
     if has_state && restart_from_now(runner, warm_up, &run) {
-        run = runner.run(cast, plan).await?;
+        run = runs::initial(runner, cast, plan).await?;
     }
     Ok(run)
 }
@@ -241,13 +241,13 @@ async fn serial_runs(
     let is_warm = are_alike(warm_up, &first)
         && repeatability::have_same_statements(warm_up, &first)
         && warm_up.exchanges.len() == first.exchanges.len();
-    let mut runs = vec![first, runner.run(cast, &cast.starting_with(Role::B)).await?];
+    let mut runs = vec![first, runs::initial(runner, cast, &cast.starting_with(Role::B)).await?];
     if is_warm {
         runs.push(warm_up.clone());
     } else if !cast.operation(Role::A).is_request()
         || runs[0].outcome.succeeded != warm_up.outcome.succeeded
     {
-        runs.push(runner.run(cast, &warm_up.plan).await?);
+        runs.push(runs::initial(runner, cast, &warm_up.plan).await?);
     }
     let succeeds = |run: &Run| run.outcome.succeeded.contains(&run.plan.order[0]);
     let is_wrong = |run: &&Run| {

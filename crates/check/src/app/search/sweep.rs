@@ -7,17 +7,19 @@ use locklab_report::counted;
 
 use crate::{
     app::{
+        model::ids::Role,
         project::{
+            cast::Cast,
             operation::{Action, Operation, SuccessRule},
             recorded_request::RecordedRequest,
             settings::RecordingSettings,
         },
         proxy::public_relay::PublicRelay,
-        recording::{recorder, selection::Selection, summary::LeftOut},
-        run::{actors::Conditions, cast::Cast, ids::Role},
+        recording::{recorder, selection::Selection},
+        results::{pair_result::PairResult, recording_summary::LeftOut},
+        run::actors::Conditions,
         search::{
-            findings::{OUT_OF_TIME, PairResult},
-            pairs::Check,
+            pairs::{Check, OUT_OF_TIME},
             replay_pass,
         },
     },
@@ -113,8 +115,9 @@ impl<'a> Check<'a> {
         self.runners[0].testbed.gate().set_rewrite(None);
         self.runners[0].testbed.recover().await?;
         let mut failed = Vec::new();
-        for PairResult { baseline, calibration, .. } in
-            self.result.pairs.iter().filter(|pair| pair.failures().next().is_some())
+        let pairs = self.result.pairs.iter().zip(&self.calibrations);
+        for (PairResult { baseline, .. }, calibration) in
+            pairs.filter(|(pair, _)| pair.failures().next().is_some())
         {
             let cast = Cast::pair(
                 self.context.project,

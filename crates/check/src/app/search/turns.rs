@@ -3,10 +3,7 @@
 
 use std::collections::VecDeque;
 
-use crate::app::{
-    run::{calibration::Calibration, cast::Cast},
-    search::schedules::Phase,
-};
+use crate::app::{project::cast::Cast, run::calibration::Calibration, search::schedules::Phase};
 
 /// How many schedules a pair runs in its first turn, and at most in a later one.
 const FIRST_SCHEDULES: usize = 2;

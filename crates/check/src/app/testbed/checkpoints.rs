@@ -7,7 +7,7 @@ use std::mem;
 
 use crate::app::{
     project::recorded_request::CheckpointId,
-    testbed::{database::table::RowDelta, files::FileSnapshot, redis_seed::RedisDump},
+    testbed::{database::undo_rows::RowDelta, files::FileSnapshot, redis_seed::RedisDump},
 };
 
 /// The bytes of the rows and the Redis values of all checkpoints.

@@ -4,11 +4,10 @@
 mod connection;
 mod driver;
 pub(crate) mod external;
-pub(crate) mod login;
 mod mysql;
 mod postgres;
 mod sequences;
 pub(crate) mod server;
 pub(crate) mod store;
-pub(crate) mod table;
 pub(crate) mod templates;
+pub(crate) mod undo_rows;

@@ -8,12 +8,12 @@ use std::{
 };
 
 use crate::app::{
-    project::{dotenv, rails_databases, settings::Project, text_file},
-    statement::dialect::Dialect,
-    testbed::{
-        database::login::{Login, encoded},
-        isolation,
+    model::{
+        login::{Login, encoded},
+        statement::dialect::Dialect,
     },
+    project::{dotenv, rails_databases, settings::Project, text_file},
+    testbed::isolation,
 };
 
 /// These take precedence over the variables that Locklab sets.

@@ -39,14 +39,6 @@ pub(crate) type Target = (String, u16);
 /// Opens a socket on the thread that is outside.
 type Request = Box<dyn FnOnce() + Send>;
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Isolation {
-    Off,
-    /// A warning is enough where the system has none.
-    Preferred,
-    Required,
-}
-
 /// Isolates this process, which must have only one thread.
 #[cfg(target_os = "linux")]
 pub(crate) fn enter() -> Result<(), Failure> {

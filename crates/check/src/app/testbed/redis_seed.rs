@@ -9,6 +9,7 @@ use std::{
 };
 
 use futures_util::{FutureExt, StreamExt};
+use locklab_embedded::Embedded;
 use redis::{
     AsyncConnectionConfig, InfoDict,
     aio::{MultiplexedConnection, PubSubStream},
@@ -20,7 +21,7 @@ use tokio::time::{self, Duration};
 
 use crate::{
     app::{
-        judge::comparison::{clock, encoding},
+        model::{clock, encoding},
         waits,
     },
     engine::{
@@ -29,7 +30,6 @@ use crate::{
         redis_link::REPLY_TIMEOUT,
     },
 };
-use locklab_embedded::Embedded;
 
 const SEED_MAX: usize = 256 << 20;
 const DATABASES: u8 = 16;

@@ -3,7 +3,7 @@
 use crate::{
     app::{
         project::recorded_request::CheckpointId,
-        testbed::{checkpoints::Checkpoint, database::table::RowDelta, servers::Testbed},
+        testbed::{checkpoints::Checkpoint, database::undo_rows::RowDelta, servers::Testbed},
     },
     engine::inconclusive::Measured,
 };

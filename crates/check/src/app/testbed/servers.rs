@@ -10,6 +10,7 @@ use std::{
 
 use enum_map::EnumMap;
 use futures_util::future::{join_all, try_join};
+use locklab_embedded::{Embedded, EmbeddedError};
 use tokio::{
     task::JoinSet,
     time::{self, Instant},
@@ -17,27 +18,27 @@ use tokio::{
 
 use crate::{
     app::{
-        proxy::{self, Protocol, gate::Gate},
-        run::{
+        model::{
             ids::Slot,
+            login::Login,
+            statement::{catalog::Catalog, dialect::Dialect},
             step::{SessionId, Step, StepIndex},
+            table::Change,
         },
-        statement::{catalog::Catalog, dialect::Dialect},
+        project::prerequisites,
+        proxy::{self, Protocol, gate::Gate},
         testbed::{
             app_startup,
             checkpoints::Checkpoints,
             commands::{Commands, Identity, reserve_port},
             context::Context,
             database::{
-                login::Login,
                 server::Server,
                 store::{SequenceTargets, Store},
-                table::Change,
                 templates::Templates,
             },
             environment::{Addresses, Environment},
             files::FileSnapshot,
-            prerequisites,
             redis_seed::{RedisDump, RedisSeed},
             seed::{Seed, SeedCache},
             worker_startup,
@@ -49,7 +50,6 @@ use crate::{
         process_group::Process,
     },
 };
-use locklab_embedded::{Embedded, EmbeddedError};
 
 /// Dropping it kills the processes and the servers.
 pub(crate) struct Testbed<'a> {

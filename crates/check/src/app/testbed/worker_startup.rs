@@ -6,11 +6,11 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::{
     app::{
+        model::ids::Slot,
         proxy::{
             gate::Polls,
             idle_log::{IdleLog, IdleStatement},
         },
-        run::ids::Slot,
         testbed::commands::{Commands, Identity, advice_on_exit},
         waits,
     },

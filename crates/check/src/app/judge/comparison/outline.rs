@@ -6,7 +6,7 @@ use std::{
     ops::{Range, RangeInclusive},
 };
 
-use crate::app::judge::comparison::encoding;
+use crate::app::model::encoding;
 
 /// The longest varying part that may be a time or an id. A longer one may hide data.
 const HOLE_MAX: usize = 48;

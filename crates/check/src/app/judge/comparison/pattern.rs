@@ -9,14 +9,16 @@ use std::{
 
 use serde_json::Value;
 
-use crate::app::judge::comparison::{
-    clock::Clock,
-    difference::{Cell, Difference},
-    padding::Padding,
-    record::{Effect, Record, Source, text},
-    shape::{Learner, Matcher, Shape},
-    tokens,
-    variables::{Renaming, Variables},
+use crate::app::{
+    judge::comparison::{
+        difference::{Cell, Difference},
+        padding::Padding,
+        record::{Effect, Record, Source, text},
+        shape::{Learner, Matcher, Shape},
+        tokens,
+        variables::{Renaming, Variables},
+    },
+    model::clock::Clock,
 };
 
 /// The search for a renaming gives up after this many dead ends, and accepts any generated values.

@@ -9,17 +9,16 @@ use serde::Serialize;
 use serde_json::{Map, Value};
 
 use crate::app::{
-    judge::comparison::encoding,
+    model::{
+        encoding::{self, with_long_numbers_quoted},
+        exchange::{Call, Channel},
+        table::{Change, Row, Table},
+    },
     project::ignored_data::Ignored,
-    run::exchange::{Call, Channel},
-    testbed::database::table::{Change, Row, Table},
 };
 
 /// How many encodings are unwrapped, one inside the other.
 const ENCODINGS_MAX: usize = 4;
-
-/// A float keeps a number of this length exactly.
-const EXACT_DIGITS: usize = 15;
 
 const LOOPBACK: [&str; 2] = ["127.0.0.1:", "localhost:"];
 
@@ -186,30 +185,6 @@ pub(crate) fn parse(text: &str) -> Value {
         .then(|| serde_json::from_str(&with_long_numbers_quoted(text)).ok())
         .flatten();
     json.map_or_else(|| Value::String(text.to_owned()), |it| normalized(&it))
-}
-
-/// JSON in which the numbers that parsing would round are strings.
-pub(crate) fn with_long_numbers_quoted(json: &str) -> String {
-    let mut quoted = String::with_capacity(json.len());
-    let mut rest = json;
-    while let Some(start) = rest.find(|it: char| it == '"' || it == '-' || it.is_ascii_digit()) {
-        let (before, token) = rest.split_at(start);
-        let mut is_escaped = false;
-        let ends_string = |it: char| {
-            let is_end = it == '"' && !is_escaped;
-            is_escaped = it == '\\' && !is_escaped;
-            is_end
-        };
-        let length = match token.strip_prefix('"') {
-            Some(string) => string.find(ends_string).map(|end| end + 2),
-            None => token.find(|it: char| !it.is_ascii_digit() && !"+-.eE".contains(it)),
-        };
-        let (token, after) = token.split_at(length.unwrap_or(token.len()));
-        let quote = if !token.starts_with('"') && token.len() > EXACT_DIGITS { "\"" } else { "" };
-        quoted.extend([before, quote, token, quote]);
-        rest = after;
-    }
-    quoted + rest
 }
 
 pub(crate) fn normalized(json: &Value) -> Value {

@@ -4,12 +4,14 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::app::judge::comparison::{
-    clock::{self, Clock},
-    outline::Outline,
-    record::text,
-    tokens,
-    variables::{Occurrence, Renaming, Variables},
+use crate::app::{
+    judge::comparison::{
+        outline::Outline,
+        record::text,
+        tokens,
+        variables::{Occurrence, Renaming, Variables},
+    },
+    model::clock::{self, Clock},
 };
 
 /// The most characters of a value in a report. All of it is compared.

@@ -6,16 +6,18 @@ use base64::{Engine, prelude::BASE64_STANDARD};
 use flate2::{Compression, write::ZlibEncoder};
 use rand::{RngExt, SeedableRng, rngs::SmallRng};
 
-use super::{
-    clock::Clock,
-    difference::DifferenceKind,
-    encoding,
-    pattern::{Pattern, Sample},
-    record::{self, Record},
-};
 use crate::app::{
+    judge::comparison::{
+        difference::DifferenceKind,
+        pattern::{Pattern, Sample},
+        record::{self, Record},
+    },
+    model::{
+        clock::Clock,
+        encoding,
+        table::{Change, Table},
+    },
     project::ignored_data::Ignored,
-    testbed::database::table::{Change, Table},
 };
 
 /// 2026-01-01 00:00:07.

@@ -1,6 +1,6 @@
 //! Splits a value into the parts that can vary on their own.
 
-use crate::app::judge::comparison::clock;
+use crate::app::model::clock;
 
 /// What may join the parts of one generated word, as in a UUID, a JWT or Base64.
 pub(super) const JOINERS: &str = "-_/+=.$%~";

@@ -3,7 +3,7 @@
 use serde_json::json;
 
 use super::*;
-use crate::app::judge::outcome::Violation;
+use crate::app::model::history::Violation;
 
 fn record(source: Source, name: &str, value: &str) -> Record {
     Record::new(source, name, [("value".to_owned(), json!(value))].into_iter().collect())

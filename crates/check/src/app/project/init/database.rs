@@ -5,7 +5,7 @@ use super::{
     folder::{Folder, has_word, is_installed, quoted},
     go, node, python, spring,
 };
-use crate::app::{project::dotenv, statement::dialect::Dialect};
+use crate::app::{model::statement::dialect::Dialect, project::dotenv};
 
 const POSTGRES: &str =
     "asyncpg neondatabase pg pgsql pgx postgis postgres postgresql pq psycopg psycopg2";

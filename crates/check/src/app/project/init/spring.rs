@@ -1,7 +1,7 @@
 //! Spring Boot, with Maven or Gradle.
 
 use super::{backend::Backend, folder::Folder};
-use crate::app::statement::dialect::Dialect;
+use crate::app::model::statement::dialect::Dialect;
 
 const RESOURCES: &str = "src/main/resources";
 const BUILD_FILES: [&str; 3] = ["pom.xml", "build.gradle.kts", "build.gradle"];

@@ -7,8 +7,12 @@ use tokio::time::{Duration, Instant};
 use super::Actors;
 use crate::{
     app::{
-        run::{history::Event, ids::Slot, step::Stage},
-        statement::{parsed::Label, sql_facts::Kind},
+        model::{
+            history::Event,
+            ids::Slot,
+            statement::{parsed::Label, sql_facts::Kind},
+            step::Stage,
+        },
         waits,
     },
     engine::{inconclusive::Measured, scheduler::State},

@@ -9,9 +9,9 @@ use tokio_util::task::AbortOnDropHandle;
 
 use crate::{
     app::{
+        model::ids::Slot,
         project::{operation::Action, request_template::Placeholders},
         proxy::{gate::Gate, http},
-        run::ids::Slot,
         testbed::commands::{Commands, Identity},
     },
     engine::{

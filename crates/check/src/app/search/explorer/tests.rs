@@ -2,12 +2,16 @@
 
 use std::convert::Infallible;
 
+use Instruction::*;
 use futures_util::FutureExt;
 use rand::{RngExt, SeedableRng, rngs::SmallRng};
 
 use super::*;
 use crate::{
-    app::statement::parsed::Label,
+    app::model::{
+        coverage::{Budget, Coverage, Shard},
+        statement::parsed::Label,
+    },
     engine::scheduler::{self, Actor, State, System},
 };
 
@@ -27,8 +31,6 @@ enum Instruction {
     Lock,
     Unlock,
 }
-
-use Instruction::*;
 
 type Program = Vec<Instruction>;
 /// The tables, and the register of each actor.

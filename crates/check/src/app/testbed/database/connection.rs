@@ -11,7 +11,10 @@ use sqlx::{
 use tokio::time;
 
 use crate::{
-    app::{statement::dialect::Dialect, testbed::database::table::Row, waits},
+    app::{
+        model::{statement::dialect::Dialect, table::Row},
+        waits,
+    },
     engine::{
         flags::seconds,
         inconclusive::{Inconclusive, Measured, inconclusive},

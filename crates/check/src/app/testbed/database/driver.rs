@@ -4,12 +4,13 @@ use std::{collections::BTreeSet, sync::Arc};
 
 use async_trait::async_trait;
 
-use super::{
-    connection::Connection,
-    sequences::Positions,
-    table::{LogEntry, Row, Table},
+use crate::{
+    app::{
+        model::table::{Row, Table},
+        testbed::database::{connection::Connection, sequences::Positions, undo_rows::LogEntry},
+    },
+    engine::inconclusive::Measured,
 };
-use crate::engine::inconclusive::Measured;
 
 /// How many statements or log entries are sent at once.
 pub(super) const BATCH: usize = 500;

@@ -8,9 +8,12 @@ use std::{
 
 use tokio::task::JoinSet;
 
-use super::{connection::Connection, login::Login};
 use crate::{
-    app::{project::server_url::ServerUrl, statement::dialect::Dialect, testbed::isolation},
+    app::{
+        model::{login::Login, statement::dialect::Dialect},
+        project::server_url::ServerUrl,
+        testbed::{database::connection::Connection, isolation},
+    },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
 

@@ -10,14 +10,22 @@ use std::{
 
 use async_trait::async_trait;
 
-use super::{
-    connection::Connection,
-    driver::{Database, Queries, transaction},
-    login::Login,
-    sequences::Positions,
-    table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
+use crate::{
+    app::{
+        model::{
+            login::Login,
+            statement::dialect::Dialect,
+            table::{Column, Row, Table},
+        },
+        testbed::database::{
+            connection::Connection,
+            driver::{Database, Queries, transaction},
+            sequences::Positions,
+            undo_rows::{LogEntry, insert_lists, key_condition},
+        },
+    },
+    engine::inconclusive::Measured,
 };
-use crate::{app::statement::dialect::Dialect, engine::inconclusive::Measured};
 
 pub(super) const SETTINGS: [&str; 7] = [
     "--character-set-server=utf8mb4",

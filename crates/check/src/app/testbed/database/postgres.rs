@@ -9,14 +9,22 @@ use std::{
 
 use async_trait::async_trait;
 
-use super::{
-    connection::Connection,
-    driver::{Database, Queries, transaction},
-    login::Login,
-    sequences::Positions,
-    table::{Column, LogEntry, Row, Table, insert_lists, key_condition},
+use crate::{
+    app::{
+        model::{
+            login::Login,
+            statement::dialect::Dialect,
+            table::{Column, Row, Table},
+        },
+        testbed::database::{
+            connection::Connection,
+            driver::{Database, Queries, transaction},
+            sequences::Positions,
+            undo_rows::{LogEntry, insert_lists, key_condition},
+        },
+    },
+    engine::inconclusive::Measured,
 };
-use crate::{app::statement::dialect::Dialect, engine::inconclusive::Measured};
 
 /// A table of up to this size gets its rows back in their original order.
 const ORDERED_ROWS_MAX: usize = 1_000;

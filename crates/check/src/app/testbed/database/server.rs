@@ -2,9 +2,11 @@
 
 use std::{collections::BTreeSet, fs, path::Path};
 
+use locklab_embedded as embedded;
+use locklab_embedded::{Embedded, snapshot};
+
 use super::{connection::Connection, mysql, postgres};
-use crate::{app::statement::dialect::Dialect, engine::inconclusive::Measured};
-use locklab_embedded::{self as embedded, Embedded, snapshot};
+use crate::{app::model::statement::dialect::Dialect, engine::inconclusive::Measured};
 
 /// In a snapshot, the statements that repeat the setup's `SET GLOBAL`.
 const SETTINGS_FILE: &str = "settings.json";

@@ -10,16 +10,21 @@ use std::{
     sync::Arc,
 };
 
-use super::{
-    connection::ROWS_MAX,
-    driver::{self, BATCH, Database},
-    login::Login,
-    mysql, postgres,
-    sequences::{self, Positions},
-    table::{self, Change, Column, LogEntry, Row, RowDelta, Table},
-};
 use crate::{
-    app::statement::{catalog::Catalog, dialect::Dialect},
+    app::{
+        model::{
+            login::Login,
+            statement::{catalog::Catalog, dialect::Dialect},
+            table::{self, Change, Column, Row, Table},
+        },
+        testbed::database::{
+            connection::ROWS_MAX,
+            driver::{self, BATCH, Database},
+            mysql, postgres,
+            sequences::{self, Positions},
+            undo_rows::{LogEntry, RowDelta},
+        },
+    },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
 

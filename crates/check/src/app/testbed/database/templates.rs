@@ -3,8 +3,13 @@
 
 use std::net::SocketAddr;
 
-use super::{connection::Connection, login::Login, postgres::identifier};
-use crate::{app::statement::dialect::Dialect, engine::inconclusive::Measured};
+use crate::{
+    app::{
+        model::{login::Login, statement::dialect::Dialect},
+        testbed::database::{connection::Connection, postgres::identifier},
+    },
+    engine::inconclusive::Measured,
+};
 
 /// What belongs to the server and not to a database, so that no template has it.
 const SHARED_STATE: &str = "

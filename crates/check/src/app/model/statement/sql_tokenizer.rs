@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use crate::{app::statement::dialect::Dialect, engine::text::shorten};
+use crate::{app::model::statement::dialect::Dialect, engine::text::shorten};
 
 /// The most characters of a value that are displayed, or compared as a key.
 pub(crate) const VALUE_MAX: usize = 40;

@@ -9,8 +9,8 @@ use serde::{Deserialize, Serialize};
 use tokio::time::{Duration, Instant};
 
 use crate::{
-    app::{
-        run::ids::{Role, Slot},
+    app::model::{
+        ids::{Role, Slot},
         statement::{
             parsed::{Statement, is_redis_read},
             reply::{Conflict, Reply},
@@ -19,6 +19,9 @@ use crate::{
     },
     engine::redis_command::KeyId,
 };
+
+/// Identifies Locklab's own error in a stack trace.
+pub(crate) const REJECTION: &str = "locklab_source_probe";
 
 /// How its server names a connection.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::{app::run::ids::Slot, engine::text::shorten};
+use crate::{app::model::ids::Slot, engine::text::shorten};
 
 /// How much of a response is kept. An error page with a stack trace is long.
 pub(crate) const BODY_MAX: usize = 512 << 10;

@@ -1,61 +1,11 @@
-//! Tables and their rows, as text.
+//! Changed rows as the undo log has them, and the SQL that restores one.
 
 use std::{
     collections::{BTreeMap, btree_map},
     rc::Rc,
-    sync::Arc,
 };
 
-use serde::{Deserialize, Serialize};
-
-pub(crate) type Row = Vec<Option<String>>;
-
-#[derive(Debug, Clone, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct Column {
-    pub name: String,
-    pub is_key: bool,
-    /// Only MySQL needs it.
-    pub(super) data_type: String,
-    pub(super) is_generated: bool,
-}
-
-#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(crate) struct Table {
-    /// For display: without quotes, and without the default database and schema.
-    pub name: String,
-    pub columns: Vec<Column>,
-    /// For SQL.
-    pub(super) quoted: String,
-    /// A materialized view, which cannot have triggers.
-    pub(super) is_view: bool,
-}
-
-impl Table {
-    /// A table whose first column is its key.
-    pub(crate) fn with_key(name: &str, columns: &[&str]) -> Self {
-        let column = |(index, name): (usize, &&str)| Column {
-            name: (*name).to_owned(),
-            is_key: index == 0,
-            ..Column::default()
-        };
-        let columns = columns.iter().enumerate().map(column).collect();
-        Self { name: name.to_owned(), columns, quoted: String::new(), is_view: false }
-    }
-}
-
-/// A table's name as a word of a statement.
-pub(crate) fn word(table: &str) -> String {
-    table.rsplit('.').next().unwrap_or_default().to_lowercase()
-}
-
-/// A row that the database has more or less often than the seed.
-#[derive(Debug, Clone, Serialize, Deserialize)]
-pub(crate) struct Change {
-    pub table: Arc<Table>,
-    pub row: Row,
-    /// Negative for a row of the seed that was updated or deleted.
-    pub count: i64,
-}
+use crate::app::model::table::{Change, Column, Row, Table};
 
 /// A change as the undo log has it.
 pub(super) struct LogEntry {

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    app::statement::{
+    app::model::statement::{
         catalog::Catalog,
         dialect::Dialect,
         footprint::Footprint,
@@ -409,7 +409,7 @@ fn hash(text: &str) -> Label {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::statement::sql_facts::{IfLocked, Lock};
+    use crate::app::model::statement::sql_facts::{IfLocked, Lock};
 
     fn statement(text: &str) -> Statement {
         let names = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::app::statement::{
+use crate::app::model::statement::{
     catalog::Catalog,
     dialect::Dialect,
     sql_tokenizer::{Sql, Word},

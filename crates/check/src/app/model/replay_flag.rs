@@ -2,11 +2,9 @@
 
 use std::{fmt, str::FromStr};
 
-use crate::app::{
-    run::{
-        ids::Role,
-        plan::{Fault, FaultKind, Pause},
-    },
+use crate::app::model::{
+    ids::Role,
+    plan::{Fault, FaultKind, Pause},
     statement::parsed::Label,
 };
 

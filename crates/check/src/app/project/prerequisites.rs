@@ -2,11 +2,12 @@
 
 use std::{env, ffi::OsStr, fs, path::Path};
 
-use crate::app::{
-    project::{operation::Action, settings::Project},
-    statement::dialect::Dialect,
-};
 use locklab_embedded::{clean_env, mysql, postgres, redis};
+
+use crate::app::{
+    model::statement::dialect::Dialect,
+    project::{operation::Action, settings::Project},
+};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Package {

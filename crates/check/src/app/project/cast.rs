@@ -3,14 +3,12 @@
 use std::collections::BTreeSet;
 
 use crate::app::{
-    judge::{success::Success, worker_names::WorkerNames},
-    project::{ignored_data::Ignored, operation::Operation, settings::Project},
-    run::{
-        history::Run,
+    model::{
         ids::{Role, Slot},
         plan::{Fault, Plan},
         replay_flag::Replay,
     },
+    project::{operation::Operation, settings::Project},
 };
 
 #[derive(Clone)]
@@ -18,24 +16,14 @@ pub(crate) struct Cast<'a> {
     pub project: &'a Project,
     /// Those of A and B.
     operations: [&'a Operation; 2],
-    /// Which of their responses are successes.
-    successes: [Success; 2],
     pub has_workers: bool,
-    pub worker_names: WorkerNames,
     /// Whether B repeats A's operation, as a client does that got no answer.
     pub is_retry: bool,
 }
 
 impl<'a> Cast<'a> {
     pub(crate) fn pair(project: &'a Project, operations: [&'a Operation; 2]) -> Self {
-        Self {
-            project,
-            operations,
-            successes: operations.map(Success::of),
-            has_workers: project.worker.is_some(),
-            worker_names: WorkerNames::default(),
-            is_retry: false,
-        }
+        Self { project, operations, has_workers: project.worker.is_some(), is_retry: false }
     }
 
     pub(crate) fn retry(project: &'a Project, operation: &'a Operation) -> Self {
@@ -62,17 +50,6 @@ impl<'a> Cast<'a> {
 
     pub(crate) fn operations(&self) -> impl Iterator<Item = (Role, &'a Operation)> + use<'a> {
         Role::OPERATIONS.into_iter().zip(self.operations)
-    }
-
-    pub(crate) fn success(&self, role: Role) -> &Success {
-        &self.successes[usize::from(role == Role::B)]
-    }
-
-    pub(crate) fn learn_successes(&mut self, serial: &[Run], ignored: &Ignored) {
-        self.successes = Role::OPERATIONS.map(|role| {
-            let roles = if self.has_one_operation() { &Role::OPERATIONS[..] } else { &[role] };
-            Success::learn(self.operation(role), roles, serial, ignored)
-        });
     }
 
     /// The value of `BUYER` for an operation.

@@ -10,27 +10,21 @@ use serde_json::Value;
 use tokio::time::{Duration, Instant};
 
 use crate::{
-    app::{
-        judge::{
-            comparison::clock::Clock,
-            outcome::{Outcome, Violation},
-        },
-        run::{
-            exchange::{Call, Exchange},
-            exit::Exit,
-            ids::{Position, Role, Slot},
-            plan::{Fault, Pause, Plan, TracedStep},
-            step::{Step, StepIndex, Tampering},
-        },
+    app::model::{
+        clock::Clock,
+        exchange::{Call, Exchange},
+        exit::Exit,
+        ids::{Position, Role, Slot},
+        plan::{Fault, Pause, Plan, TracedStep},
         statement::{
             catalog::Catalog,
             dialect::Dialect,
             footprint::Footprint,
             parsed::{Label, MESSAGE_COMMANDS},
-            reply::Conflict,
             sql_facts::Kind,
         },
-        testbed::database::table::{self, Change},
+        step::{Step, StepIndex, Tampering},
+        table::{self, Change, Row},
     },
     engine::redis_command::KeyId,
 };
@@ -62,6 +56,13 @@ pub(crate) struct Ending {
     pub at: Option<Instant>,
 }
 
+/// The rows that a query of `--invariant` returned.
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct Violation {
+    pub query: String,
+    pub rows: Vec<Row>,
+}
+
 /// What the servers held after a run.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct FinalState {
@@ -84,7 +85,7 @@ pub(crate) struct FinalState {
 }
 
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Run {
+pub(crate) struct History {
     pub plan: Plan,
     pub fault: Option<Fault>,
     pub steps: Vec<Step>,
@@ -98,14 +99,12 @@ pub(crate) struct Run {
     /// What each slot's application or worker printed during the run.
     pub logs: BTreeMap<Slot, String>,
     pub state: FinalState,
-    /// Derived from the rest.
-    #[serde(skip)]
-    pub outcome: Outcome,
+
     #[serde(skip)]
     pub longest_sleep: Duration,
 }
 
-impl Run {
+impl History {
     /// The tables in which an insert may wait for the gap lock of a transaction.
     pub(crate) fn gap_locked_tables(&self) -> impl Iterator<Item = &String> {
         let locks = |step: &Step, table: &String| {
@@ -153,7 +152,6 @@ impl Run {
             endings: BTreeMap::new(),
             logs: BTreeMap::new(),
             state: FinalState { changes, ..FinalState::default() },
-            outcome: Outcome::default(),
             longest_sleep: Duration::ZERO,
         }
     }
@@ -248,36 +246,6 @@ impl Run {
 
     pub(crate) fn exchanges_of(&self, role: Role) -> impl DoubleEndedIterator<Item = &Exchange> {
         self.exchanges.iter().filter(move |it| it.slot.role() == role)
-    }
-
-    /// The conflicts that the database reported to operations that failed, and that these did not retry.
-    pub(crate) fn conflicts(&self) -> BTreeSet<Conflict> {
-        let has_failed = |step: &Step| {
-            self.endings.contains_key(&step.role())
-                && !self.outcome.succeeded.contains(&step.role())
-        };
-        let is_retried = |index: usize| {
-            let step = &self.steps[index];
-            let first = self
-                .steps
-                .iter()
-                .find(|other| step.transaction.is_some() && other.transaction == step.transaction)
-                .unwrap_or(step);
-            let is_repeat = |later: &Step| {
-                later.slot == step.slot && later.statement.label() == first.statement.label()
-            };
-            self.steps[index + 1..].iter().any(is_repeat)
-                && !self.outcome.errors.contains_key(&step.role())
-        };
-        let conflicts = self
-            .steps
-            .iter()
-            .enumerate()
-            .filter_map(|(index, step)| Some((index, step, step.reply.conflict()?)));
-        conflicts
-            .filter(|(index, step, _)| has_failed(step) && !is_retried(*index))
-            .map(|(.., conflict)| conflict)
-            .collect()
     }
 
     /// Whether a worker has done anything but look for a job.

@@ -29,7 +29,7 @@ fn hexadecimal(bytes: &[u8]) -> String {
     "\\x".chars().chain(digits.filter_map(|digit| char::from_digit(digit.into(), 16))).collect()
 }
 
-pub(super) fn binary(text: &str) -> Option<Vec<u8>> {
+pub(crate) fn binary(text: &str) -> Option<Vec<u8>> {
     from_hexadecimal(text.strip_prefix("\\x").or_else(|| text.strip_prefix("0x"))?)
 }
 
@@ -74,6 +74,33 @@ fn inflate(bytes: &[u8]) -> Option<Vec<u8>> {
 }
 
 /// Bytes for display, with escapes for those that are not printable.
-pub(super) fn readable(bytes: &[u8]) -> String {
+pub(crate) fn readable(bytes: &[u8]) -> String {
     plain(bytes).map_or_else(|| bytes.escape_ascii().to_string(), str::to_owned)
+}
+
+/// A float keeps a number of this length exactly.
+const EXACT_DIGITS: usize = 15;
+
+/// JSON in which the numbers that parsing would round are strings.
+pub(crate) fn with_long_numbers_quoted(json: &str) -> String {
+    let mut quoted = String::with_capacity(json.len());
+    let mut rest = json;
+    while let Some(start) = rest.find(|it: char| it == '"' || it == '-' || it.is_ascii_digit()) {
+        let (before, token) = rest.split_at(start);
+        let mut is_escaped = false;
+        let ends_string = |it: char| {
+            let is_end = it == '"' && !is_escaped;
+            is_escaped = it == '\\' && !is_escaped;
+            is_end
+        };
+        let length = match token.strip_prefix('"') {
+            Some(string) => string.find(ends_string).map(|end| end + 2),
+            None => token.find(|it: char| !it.is_ascii_digit() && !"+-.eE".contains(it)),
+        };
+        let (token, after) = token.split_at(length.unwrap_or(token.len()));
+        let quote = if !token.starts_with('"') && token.len() > EXACT_DIGITS { "\"" } else { "" };
+        quoted.extend([before, quote, token, quote]);
+        rest = after;
+    }
+    quoted + rest
 }

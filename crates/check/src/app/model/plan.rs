@@ -3,8 +3,8 @@
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    app::{
-        run::ids::{Position, Role, Slot},
+    app::model::{
+        ids::{Position, Role, Slot},
         statement::{footprint::Footprint, parsed::Label},
     },
     engine::scheduler::{Change, Deviation, Schedule, StepId},

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::{app::statement::sql_tokenizer::VALUE_MAX, engine::text::shorten};
+use crate::{app::model::statement::sql_tokenizer::VALUE_MAX, engine::text::shorten};
 
 /// An error by which a database resolves a conflict.
 #[derive(

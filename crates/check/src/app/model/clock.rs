@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::calendar::unix_time;
 
-pub(super) const DAY: f64 = 86_400.0;
+pub(crate) const DAY: f64 = 86_400.0;
 /// A number that is further than this from the run is no Unix time.
 const EPOCH_RANGE: f64 = 20.0 * 365.0 * DAY;
 
@@ -22,7 +22,7 @@ pub(crate) fn unix_now() -> f64 {
 }
 
 /// The length of the date, with its optional time and zone, that begins `text`.
-pub(super) fn date_length(text: &str) -> Option<usize> {
+pub(crate) fn date_length(text: &str) -> Option<usize> {
     let skip = |at: usize, form: &str| {
         let bytes = text.as_bytes().get(at..at + form.len())?;
         let fits = |(byte, form): (&u8, u8)| match form {
@@ -58,13 +58,13 @@ pub(crate) fn offset(text: &str, clock: Clock) -> Option<f64> {
 }
 
 /// The coarsest unit, in seconds, that all these times are a multiple of.
-pub(super) fn precision(times: &[f64]) -> f64 {
+pub(crate) fn precision(times: &[f64]) -> f64 {
     let divides = |unit: &f64| times.iter().all(|time| (time.round() % unit).abs() < 0.5);
     [DAY, 3_600.0, 60.0].into_iter().find(divides).unwrap_or(1.0)
 }
 
 /// For example, "now + 30 days".
-pub(super) fn describe(offset: f64) -> String {
+pub(crate) fn describe(offset: f64) -> String {
     let units = [(2.0 * DAY, DAY, "days"), (7_200.0, 3_600.0, "h"), (120.0, 60.0, "min")];
     let (_, unit, name) =
         units.into_iter().find(|it| offset.abs() >= it.0).unwrap_or((0.0, 1.0, "s"));

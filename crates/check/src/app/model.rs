@@ -1,0 +1,17 @@
+//! The data that all other folders share: statements, steps, plans, and the history of a run.
+//! Nothing here uses a server, or decides a verdict.
+
+pub(crate) mod clock;
+pub(crate) mod coverage;
+pub(crate) mod encoding;
+pub(crate) mod exchange;
+pub(crate) mod exit;
+pub(crate) mod history;
+pub(crate) mod ids;
+pub(crate) mod login;
+pub(crate) mod plan;
+pub(crate) mod replay_flag;
+pub(crate) mod statement;
+pub(crate) mod step;
+pub(crate) mod table;
+pub(crate) mod verdict;

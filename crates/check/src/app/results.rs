@@ -1,0 +1,6 @@
+//! What a check has found and covered, derived from its runs. A report is made from this alone.
+
+pub(crate) mod check_result;
+pub(crate) mod finding;
+pub(crate) mod pair_result;
+pub(crate) mod recording_summary;

@@ -1,0 +1,163 @@
+//! The results of all pairs, and their findings by cause.
+
+use std::{collections::BTreeSet, ptr};
+
+use serde::{Deserialize, Serialize};
+
+use crate::app::{
+    judge::{gravity::Tier, success},
+    model::{
+        coverage::Shard,
+        login::Login,
+        verdict::{Severity, Verdict},
+    },
+    project::{accepted::AcceptedEntry, cast::Cast, operation::Operation, settings::Project},
+    results::{finding::Finding, pair_result::PairResult, recording_summary::RecordingSummary},
+};
+
+/// Everything that a report is made from.
+pub(crate) struct CheckResult<'a> {
+    pub project: &'a Project,
+    pub pairs: Vec<PairResult<'a>>,
+    /// The pairs that have no verdict, each with the reason.
+    pub unchecked: Vec<(Cast<'a>, String)>,
+    /// The pairs that need no run, because their operations share nothing.
+    pub independent: Vec<Cast<'a>>,
+    pub recording: Option<RecordingSummary>,
+    /// Why the search did not come to its end.
+    pub aborted: Option<String>,
+    /// When the check began, in the format of RFC 3339.
+    pub timestamp: String,
+    pub testbed: TestbedFacts,
+}
+
+impl CheckResult<'_> {
+    /// Why an operation was not put to the test, if it did its work in no serial run of any pair.
+    pub(crate) fn idleness(&self, operation: &Operation) -> Option<String> {
+        let mut last_response = None;
+        for baseline in self.pairs.iter().map(|pair| &pair.baseline) {
+            for (role, _) in baseline.cast.operations().filter(|(_, own)| ptr::eq(*own, operation))
+            {
+                if baseline.serial.iter().any(|run| {
+                    success::has_worked(run, role, operation, &baseline.observer.ignored)
+                }) {
+                    return None;
+                }
+                last_response =
+                    last_response.or(baseline.alone(role).exchanges_of(role).next_back());
+            }
+        }
+        let name =
+            operation.name.as_ref().map_or("the operation".to_owned(), |name| format!("`{name}`"));
+        let response = self
+            .testbed
+            .login
+            .mask(&last_response.filter(|_| self.project.replay.is_none())?.describe());
+        let (problem, advice) = match operation.success {
+            Some(_) => (
+                "never got the response that `success` describes",
+                "Check that key, and the request",
+            ),
+            None => (
+                "changed nothing in any serial run",
+                "Check its login, its CSRF token and its fields, and pass --worker if it only enqueues a job. If it is meant to change nothing, set its key `success` in locklab.toml",
+            ),
+        };
+        Some(format!("{name} {problem}, so a race in it would not show. {advice}.\n{response}"))
+    }
+
+    /// Each finding with its place, the worst first.
+    pub(crate) fn findings(&self) -> Vec<(Place, &Finding)> {
+        let all = self.pairs.iter().enumerate().flat_map(|(pair, result)| {
+            result
+                .findings
+                .iter()
+                .enumerate()
+                .map(move |(index, finding)| (Place { pair, index }, finding))
+        });
+        let mut all: Vec<_> = all.collect();
+        all.sort_by_key(|(_, finding)| finding.rank());
+        all
+    }
+
+    /// The findings that are not accepted, grouped by cause. The first of a group stands for it.
+    pub(crate) fn causes(&self) -> Vec<Vec<(Place, &Finding)>> {
+        let mut causes: Vec<Vec<(Place, &Finding)>> = Vec::new();
+        for (place, finding) in self
+            .findings()
+            .into_iter()
+            .filter(|(_, finding)| finding.severity != Severity::Accepted)
+        {
+            let is_same = |(other_place, other): &(Place, &Finding)| {
+                let is_same_run = other_place.pair == place.pair
+                    && other.schedule_number == finding.schedule_number;
+                let names_its_error = other.harm.verdict == Verdict::Leftover
+                    && Tier::of(&finding.harm) == Tier::Error;
+                other.severity == finding.severity
+                    && (is_same_run && names_its_error || other.has_cause_of(finding))
+            };
+            match causes.iter_mut().find(|cause| cause.iter().any(is_same)) {
+                Some(cause) => cause.push((place, finding)),
+                None => causes.push(vec![(place, finding)]),
+            }
+        }
+        causes
+    }
+
+    /// The accepted entries that a complete search has not found.
+    pub(crate) fn outdated_entries(&self) -> Vec<&AcceptedEntry> {
+        let project = self.project;
+        let findings = self.findings();
+        // Only then does an entry without a pair name an operation that has been removed.
+        let has_all_named_operations = !project.is_filtered
+            && self.aborted.is_none()
+            && project.operations().iter().all(|operation| operation.name.is_some());
+        let is_outdated = |entry: &&AcceptedEntry| {
+            let is_own = |cast: &Cast<'_>| cast.routes() == entry.fingerprint.operations;
+            let mut own = self.pairs.iter().filter(|pair| is_own(&pair.baseline.cast)).peekable();
+            let is_in_scope = own.peek().is_some()
+                || has_all_named_operations && entry.fingerprint.has_named_operations();
+            is_in_scope
+                && own.all(PairResult::is_exhausted)
+                && !self.unchecked.iter().any(|(cast, _)| is_own(cast))
+                && !findings
+                    .iter()
+                    .any(|(_, finding)| entry.fingerprint.covers(&finding.fingerprint))
+        };
+        project
+            .accepted
+            .iter()
+            .filter(|_| project.shard == Shard::WHOLE)
+            .filter(is_outdated)
+            .collect()
+    }
+}
+
+/// Where a finding is: the index of its pair, and its index there.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Place {
+    pub pair: usize,
+    pub index: usize,
+}
+
+/// What a report says about the servers and the application's processes.
+#[derive(Clone, Default, Serialize, Deserialize)]
+pub(crate) struct TestbedFacts {
+    /// Of the database, and of Redis if it is installed.
+    pub versions: Vec<String>,
+    pub restart_reason: Option<String>,
+    pub copy_reason: Option<String>,
+    pub is_seed_reused: bool,
+    /// How many statements the idle application repeats.
+    pub background_statements: usize,
+    /// The tables of those statements.
+    #[serde(default)]
+    pub background_tables: BTreeSet<String>,
+    /// The tables that the idle workers write.
+    pub heartbeats: BTreeSet<String>,
+    pub is_isolated: bool,
+    /// The connections that isolation has refused, and how to allow them.
+    pub refusals: Option<String>,
+    #[serde(skip)]
+    pub login: Login,
+}

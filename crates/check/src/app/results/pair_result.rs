@@ -1,0 +1,243 @@
+//! The findings, excuses and gaps of one pair, and how far its search has come.
+
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+};
+
+use serde::{Deserialize, Serialize};
+
+use crate::app::{
+    diagnosis::{anomaly, fingerprint},
+    judge::{
+        baseline::{Baseline, Confirmation},
+        blind_spot,
+        evidence::{Entry, Examination},
+        excuse::Excuse,
+        gap::{self, Gap, Gaps},
+        outcome::Run,
+        verdict_rules::Harm,
+    },
+    model::{
+        coverage::Coverage,
+        ids::Role,
+        statement::{reply::Conflict, sql_facts::Interior},
+        verdict::Severity,
+    },
+    results::{
+        check_result::TestbedFacts,
+        finding::{Finding, FollowUp},
+    },
+};
+
+/// The search of a pair ends with this many distinct findings, or accepted ones.
+const FINDINGS_MAX: usize = 5;
+const ACCEPTED_MAX: usize = 50;
+
+/// Why a pair was not searched.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::Display)]
+pub(crate) enum Skip {
+    #[strum(to_string = "both are refused on the seed data")]
+    Refused,
+    #[strum(to_string = "neither changes anything")]
+    ReadOnly,
+    #[strum(to_string = "--time was up")]
+    OutOfTime,
+}
+
+/// How far the search of a pair has come.
+#[derive(Clone, Default, Serialize, Deserialize)]
+#[serde(default)]
+pub(crate) struct Progress {
+    pub coverage: Coverage,
+    /// How many faults were injected, were not tried, and were tried without reaching their step.
+    pub faults: usize,
+    pub faults_left_out: usize,
+    pub faults_missed: usize,
+    /// Whether the schedule of `--replay` applied, so that no other ran.
+    pub is_replay: bool,
+    pub is_out_of_time: bool,
+    /// Whether a schedule has run, but was not judged yet.
+    pub has_suspect: bool,
+    /// True until the search has come to its end.
+    pub is_unfinished: bool,
+}
+
+pub(crate) struct PairResult<'a> {
+    pub baseline: Baseline<'a>,
+    /// The schedule whose confirmation goes on in the next turn.
+    pub suspect: Option<Run>,
+    /// In the order in which they were found.
+    pub findings: Vec<Finding>,
+    pub progress: Progress,
+    /// In how many schedules an actor waited for something that no server reports.
+    pub stalled: usize,
+    /// A harm that did not happen again, with its run.
+    pub unrepeated: Option<(Harm, Run)>,
+    /// The errors that failed an operation and left the rows correct.
+    pub conflicts: BTreeSet<Conflict>,
+    /// How many schedules passed with each excuse.
+    pub excuses: BTreeMap<Excuse, usize>,
+    /// The gaps that single runs have shown.
+    gaps: Gaps,
+    /// Whether a round trip that cannot be paused also commits, so that nothing of it was tested.
+    pub has_closed_procedure: bool,
+    pub skip: Option<Skip>,
+}
+
+impl<'a> PairResult<'a> {
+    pub(crate) fn new(baseline: Baseline<'a>) -> Self {
+        let [forward, backward] = Role::OPERATIONS.map(|first| baseline.starting_with(first));
+        let is_observable = baseline.has_effects() || !baseline.cast.project.invariants.is_empty();
+        let skip = match [forward, backward].map(|run| run.outcome.succeeded.len()) {
+            [0, 0] => Some(Skip::Refused),
+            [2, _] if !is_observable => Some(Skip::ReadOnly),
+            _ => None,
+        };
+        let mut gaps = Gaps::new();
+        baseline.serial.iter().for_each(|run| gap::add_of_run(&mut gaps, run));
+        Self {
+            has_closed_procedure: skip.is_none()
+                && baseline.serial.iter().any(has_closed_procedure),
+            gaps,
+            excuses: BTreeMap::new(),
+            baseline,
+            suspect: None,
+            findings: Vec::new(),
+            progress: Progress::default(),
+            stalled: 0,
+            unrepeated: None,
+            conflicts: BTreeSet::new(),
+            skip,
+        }
+    }
+
+    /// Judges a schedule.
+    pub(crate) fn add_schedule(&mut self, examination: &Examination) {
+        let Examination { run, number, count, .. } = examination;
+        self.stalled += if run.has_stalled() { *count } else { 0 };
+        self.has_closed_procedure |= has_closed_procedure(run);
+        gap::add_of_run(&mut self.gaps, run);
+        let confirmation = self.baseline.confirm(examination, &self.findings);
+        let excuse = match confirmation {
+            Confirmation::Cleared(excuse) => {
+                blind_spot::add_of_pass(&mut self.gaps, &self.baseline, run, excuse);
+                excuse
+            }
+            _ => None,
+        };
+        if let Some(evidence) = &mut self.baseline.evidence {
+            evidence.add_schedule(
+                examination,
+                &format!("{:?}", (mem::discriminant(&confirmation), excuse, &self.gaps)),
+            );
+        }
+        match confirmation {
+            Confirmation::Known => {}
+            Confirmation::Cleared(_) => {
+                self.conflicts.extend(run.conflicts());
+                excuse
+                    .into_iter()
+                    .for_each(|excuse| *self.excuses.entry(excuse).or_default() += count);
+            }
+            Confirmation::Unrepeated(harm) => {
+                let Finding { harm, severity, .. } =
+                    self.finding(harm, run.clone(), *number, false);
+                if severity == Severity::Failure {
+                    self.unrepeated.get_or_insert_with(|| (harm, run.clone()));
+                } else {
+                    gap::add(&mut self.gaps, Gap::UnrepeatedWarning, [harm.verdict.to_string()]);
+                }
+            }
+            Confirmation::Confirmed(harms) => {
+                harms.into_iter().for_each(|harm| self.add_finding(harm, run.clone(), *number));
+            }
+        }
+    }
+
+    /// Adds a finding if the two serial orders leave different values.
+    pub(crate) fn compare_orders(&mut self) {
+        if let Some(evidence) = &mut self.baseline.evidence {
+            evidence.entries.push(Entry::Orders);
+        }
+        if let Some(harm) = self.baseline.judge.order_dependence() {
+            self.add_finding(harm, self.baseline.starting_with(Role::B).clone(), self.schedules());
+        }
+    }
+
+    fn add_finding(&mut self, harm: Harm, run: Run, schedule_number: usize) {
+        let accepts_all = self.baseline.cast.project.accepts_all;
+        self.findings.push(self.finding(harm, run, schedule_number, accepts_all));
+    }
+
+    fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
+        let cast = &self.baseline.cast;
+        let diagnosis = anomaly::diagnose(&harm, &run, &self.baseline);
+        let fingerprint = fingerprint::of(&harm, &run, &diagnosis, cast);
+        let severity = match cast.project.severity(harm.verdict) {
+            Severity::Note => Severity::Note,
+            _ if is_accepted || cast.project.accepted_entry(&fingerprint).is_some() => {
+                Severity::Accepted
+            }
+            severity => severity,
+        };
+        Finding {
+            harm,
+            severity,
+            run,
+            schedule_number,
+            diagnosis,
+            fingerprint,
+            follow_up: FollowUp::default(),
+        }
+    }
+
+    /// Whether the search has found enough to stop.
+    pub(crate) fn is_saturated(&self) -> bool {
+        let accepted =
+            self.findings.iter().filter(|finding| finding.severity == Severity::Accepted).count();
+        self.findings.len() - accepted >= FINDINGS_MAX || accepted >= ACCEPTED_MAX
+    }
+
+    /// Whether every schedule with one pause, and every fault, has run.
+    pub(super) fn is_exhausted(&self) -> bool {
+        let Progress { is_replay, is_out_of_time, is_unfinished, .. } = self.progress;
+        !(is_replay || is_out_of_time || is_unfinished)
+            && self.unrepeated.is_none()
+            && self.missing_schedules().iter().all(|(_, count)| *count == 0)
+    }
+
+    /// The schedules that a complete search would have run too, with one pause or a fault.
+    pub(crate) fn missing_schedules(&self) -> [(Gap, usize); 4] {
+        let Progress { coverage, faults_left_out, faults_missed, .. } = self.progress;
+        [
+            (Gap::PauseLeftOut, coverage.pending[0]),
+            (Gap::PauseMissed, coverage.missed[0]),
+            (Gap::FaultLeftOut, faults_left_out),
+            (Gap::FaultMissed, faults_missed),
+        ]
+    }
+
+    pub(crate) fn gaps(&self, testbed: &TestbedFacts) -> Gaps {
+        let mut gaps = self.gaps.clone();
+        gap::add_of_baseline(&mut gaps, &self.baseline, &testbed.background_tables);
+        blind_spot::add_of_baseline(&mut gaps, &self.baseline);
+        let missing = self.missing_schedules().into_iter().filter(|(_, count)| *count > 0);
+        gaps.extend(missing.map(|(gap, _)| (gap, BTreeSet::new())));
+        gaps
+    }
+
+    pub(crate) fn schedules(&self) -> usize {
+        self.progress.coverage.run.iter().sum::<usize>() + self.progress.faults
+    }
+
+    pub(crate) fn failures(&self) -> impl Iterator<Item = &Finding> {
+        self.findings.iter().filter(|it| it.severity == Severity::Failure)
+    }
+}
+
+fn has_closed_procedure(run: &Run) -> bool {
+    run.steps
+        .iter()
+        .any(|step| step.statement.interior == Interior::Closed && step.transaction.is_none())
+}
