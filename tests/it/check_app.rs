@@ -6,6 +6,8 @@ mod ci;
 mod coverage;
 mod examples;
 mod external_server;
+#[cfg(target_os = "linux")]
+mod files;
 mod fixes;
 #[cfg(target_os = "linux")]
 mod frameworks;

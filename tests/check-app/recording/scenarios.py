@@ -291,7 +291,7 @@ def stalled_sweep(steps):
     create_media()
     run = record(steps, "--patience", "10m", SESSIONS="cookie")
     wait_until(Path("stalled").exists, run)
-    assert Path("media/new.txt").exists()
+    assert Path(f"/proc/{run.child.pid}/cwd/media/new.txt").exists()
     return run, run.family()
 
 
@@ -322,7 +322,6 @@ def sigkill():
     run, family = stalled_sweep("/add /stall")
     run.child.kill()
     wait_until(lambda: not any(map(is_running, family)))
-    check("--record", "--", "true").expect(2, "Locklab has put it back")
     expect_original_media()
 
 

@@ -54,7 +54,7 @@ pub(super) async fn with_outside_servers(
         isolation::forward(&mut forwarders, port, ("localhost".to_owned(), port)).await?;
     }
     let mut context = Context::new(project, listener.progress, listener.notice);
-    context.files = Files::open(&project.files, listener.notice)?.into();
+    context.files = Files::open(&project.files)?.into();
     let mut listeners = Vec::new();
     if let Some(recording) = &project.recording {
         let (address, bound) = public_port::open(recording.port).await?;
@@ -64,7 +64,13 @@ pub(super) async fn with_outside_servers(
     if let Some(url) = &project.db_server {
         context.external = Some(ExternalServer::connect(url).await?);
     }
-    let report = reap_after(attempt_until_done(&context, stop, listener, listeners)).await;
+    let report = reap_after(async {
+        let report = attempt_until_done(&context, stop, listener, listeners).await;
+        // A second signal may exit while the servers stop. The commands are already killed.
+        if stop.is_cancelled() { context.files.borrow_mut().close(report) } else { report }
+    })
+    .await;
+    let report = context.files.borrow_mut().close(report);
     if let Some(server) = &context.external
         && let Err(Inconclusive(reason)) = server.drop_all().await
     {
@@ -135,6 +141,8 @@ async fn wants_another_check(
         || !check.context.project.is_recorded_by_hand()
         || !io::stdin().is_terminal()
         || stop.is_cancelled()
+        // `--time` may have cut the last run short.
+        || check.context.files.borrow_mut().end_run().is_err()
     {
         return false;
     }

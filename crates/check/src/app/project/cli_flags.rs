@@ -81,8 +81,8 @@ pub struct CheckAppArgs {
     #[arg(long)]
     pub(crate) lockstep: bool,
 
-    /// Folders that your application writes, separated by commas. Locklab works on a copy of them,
-    /// and restores that for each run
+    /// Folders that your application writes, separated by commas. Locklab restores them for each
+    /// run, and leaves them as they were
     #[arg(long, value_name = "FOLDERS", value_delimiter = ',', value_hint = ValueHint::DirPath)]
     pub(crate) files: Vec<PathBuf>,
 

@@ -174,6 +174,7 @@ impl Recorder<'_, '_> {
         self.note_stray_steps();
         let is_safe = arrival.request.method().is_safe();
         self.testbed.advance(mem::replace(&mut self.has_written, !is_safe) || !is_safe).await?;
+        self.testbed.context.files.borrow_mut().begin_run(None)?;
         let gate = self.testbed.gate().clone();
         let started = Instant::now();
         let mut relayed = RelayedRequest::begin(
@@ -184,10 +185,19 @@ impl Recorder<'_, '_> {
         );
         let yield_reason = self.await_response(&mut relayed).await;
         let has_ended = yield_reason.is_none();
+        // After the response, only a worker is expected to write files.
+        if self.testbed.context.project.worker.is_none() {
+            self.testbed.end_file_writes()?;
+        }
         let has_job = has_ended && self.await_later_work(&relayed, started).await;
+        self.testbed.end_file_writes()?;
 
         let (steps, exchanges, violation) = gate.take_recorded();
         let (request, body_problem) = relayed.take_request();
+        // The application may log the cause where Locklab does not see it.
+        if request.status == 500 {
+            self.testbed.context.files.borrow_mut().explain_mounts();
+        }
         let mut changes = Vec::new();
         let mut changes_schema = steps.iter().any(|step| step.statement.defeats_undo_log);
         for store in

@@ -96,6 +96,7 @@ impl<'a> Runner<'a> {
         let run = Box::pin(self.perform(cast, plan, conditions, &identities)).await?;
         self.recover_from_error(&run).await?;
         self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
+        self.testbed.end_file_writes()?;
         Ok(run)
     }
 
@@ -153,6 +154,7 @@ impl<'a> Runner<'a> {
             time::sleep(waits::LATE_WORK).await;
         }
         self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
+        self.testbed.end_file_writes()?;
         self.require_same_schema(&run, conditions).await?;
         run.state = Box::pin(self.read_state(&run, clock)).await?;
         if !conditions.is_warm_up {

@@ -21,7 +21,7 @@ pub(crate) struct Context<'a> {
     pub external: Option<ExternalServer>,
     /// The value of `APP_URL` for every command, if there is a recording.
     pub public_address: Option<SocketAddr>,
-    /// The copies of the folders of `files`.
+    /// The folders of `files`.
     pub files: RefCell<Files>,
     progress: &'a dyn Fn(String),
     notice: &'a dyn Fn(&str),

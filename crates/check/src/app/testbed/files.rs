@@ -1,85 +1,160 @@
-//! The folders of `files`. They may hold a user's real uploads, so each is moved aside, and the
-//! application works on a copy.
+//! The folders of `files`, which are restored for each run. They may hold a user's real uploads, so
+//! Locklab deletes or overwrites only what it has a copy of, or what its commands have written.
 
 #![expect(clippy::disallowed_types, reason = "the times of files are those of the wall clock")]
 
-mod aside;
+mod chunks;
+mod disk;
+mod folder;
+mod in_place;
+mod messages;
+#[cfg(target_os = "linux")]
+mod mounted;
+mod recovery;
+mod rescue;
 mod tree;
+mod validation;
+mod workspace;
 
 use std::{
-    io,
+    fs, io, mem,
     path::{Path, PathBuf},
 };
 
-use self::{
-    aside::Aside,
-    tree::{Listing, Tree},
-};
+use self::{folder::Folder, in_place::InPlaceFolder, tree::Listing, workspace::Workspace};
 
-use crate::engine::inconclusive::{Inconclusive, Measured};
+use crate::{
+    app::testbed::isolation,
+    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+};
 
 /// What each folder held at one time.
 #[derive(Clone, Default)]
 pub(crate) struct FileSnapshot(Vec<Listing>);
 
-/// Dropping it puts the originals back.
+/// Dropping it restores the originals.
 #[derive(Default)]
 pub(crate) struct Files {
-    folders: Vec<(Tree, Aside)>,
-    original: FileSnapshot,
+    /// Each with the name that the user gave.
+    folders: Vec<(PathBuf, Box<dyn Folder>)>,
+    /// After a failure, no further run may begin.
+    failure: Option<String>,
+    has_unexplained_mounts: bool,
 }
 
 impl Files {
-    /// `notify` is told of a folder that a killed check has left aside.
-    pub(crate) fn open(folders: &[PathBuf], notify: &dyn Fn(&str)) -> Measured<Self> {
+    /// First undoes what a killed check has left in these folders.
+    pub(crate) fn open(names: &[PathBuf]) -> Measured<Self> {
         let mut files = Self::default();
-        let mut paths = Vec::new();
-        for folder in folders {
-            let path = aside::resolve(folder).map_err(|cause| refusal(folder, &cause))?;
-            if !paths.iter().any(|(other, _): &(PathBuf, _)| path.starts_with(other)) {
-                paths.retain(|(other, _)| !other.starts_with(&path));
-                paths.push((path, folder));
+        let project = fs::canonicalize(".")?;
+        let mut named: Vec<(PathBuf, &PathBuf)> = Vec::new();
+        for name in names {
+            let path = validation::resolve(name, &project)
+                .map_err(|cause| Inconclusive(messages::failure(name, &io::Error::other(cause))))?;
+            if !named.iter().any(|(other, _)| path.starts_with(other)) {
+                named.retain(|(other, _)| !other.starts_with(&path));
+                named.push((path, name));
             }
         }
-        for (path, folder) in paths {
-            let open = || {
-                let aside = Aside::open(&path, notify)?;
-                let original = tree::list_original(&path, &aside.original())?;
-                aside.move_original()?;
-                io::Result::Ok((Tree::new(path.clone(), aside.contents()), aside, original))
-            };
-            let (tree, aside, original) =
-                open().map_err(|error| refusal(folder, &error.to_string()))?;
-            files.folders.push((tree, aside));
-            files.original.0.push(original);
+        let paths: Vec<&Path> = named.iter().map(|(path, _)| path.as_path()).collect();
+        for (path, name) in &named {
+            let folder = workspace::state_folder(&project, &paths)
+                .and_then(|state| open_folder(&state, path))
+                .map_err(|error| Inconclusive(messages::failure(name, &error)))?;
+            files.folders.push((PathBuf::clone(name), folder));
+            files.has_unexplained_mounts = isolation::is_active();
         }
         Ok(files)
     }
 
     pub(super) fn snapshot(&mut self) -> Measured<FileSnapshot> {
-        let listings = self.folders.iter_mut().map(|(tree, aside)| {
-            aside.mark_use();
-            tree.snapshot().map_err(|error| refusal(&tree.root, &error.to_string()))
-        });
-        Ok(FileSnapshot(listings.collect::<Measured<_>>()?))
+        self.for_each(|_, folder| folder.snapshot()).map(FileSnapshot)
     }
 
-    pub(super) fn restore(&mut self, snapshot: &FileSnapshot) -> Measured<()> {
-        for ((tree, aside), listing) in self.folders.iter_mut().zip(&snapshot.0) {
-            aside.mark_use();
-            tree.restore(listing).map_err(|error| refusal(&tree.root, &error.to_string()))?;
+    /// Restores `seed`, if there is one. Until [`Self::end_run`], changes count as the commands' own.
+    pub(crate) fn begin_run(&mut self, seed: Option<&FileSnapshot>) -> Measured<()> {
+        self.for_each(|index, folder| folder.begin_run(seed.and_then(|seed| seed.0.get(index))))
+            .map(drop)
+    }
+
+    /// Begins a run from the originals.
+    pub(super) fn begin_setup(&mut self) -> Measured<()> {
+        self.for_each(|_, folder| folder.begin_run(Some(&folder.original()))).map(drop)
+    }
+
+    pub(crate) fn end_run(&mut self) -> Measured<()> {
+        self.for_each(|_, folder| folder.end_run()).map(drop)
+    }
+
+    fn for_each<T>(
+        &mut self,
+        action: impl Fn(usize, &mut dyn Folder) -> io::Result<T>,
+    ) -> Measured<Vec<T>> {
+        if let Some(failure) = &self.failure {
+            return inconclusive(failure);
         }
-        Ok(())
+        let results = self.folders.iter_mut().enumerate().map(|(index, (name, folder))| {
+            action(index, folder.as_mut()).map_err(|error| messages::failure(name, &error))
+        });
+        results.collect::<Result<_, _>>().map_err(|failure| {
+            for (_, folder) in &mut self.folders {
+                folder.end_run().ok();
+            }
+            Inconclusive(self.failure.insert(failure).clone())
+        })
     }
 
-    /// Makes each copy equal to its original.
-    pub(super) fn restore_original(&mut self) -> Measured<()> {
-        self.restore(&self.original.clone())
+    /// Warns if a program's output has an error that a mount may have caused.
+    pub(super) fn explain_mount_errors(
+        &mut self,
+        outputs: impl IntoIterator<Item = impl AsRef<str>>,
+    ) {
+        if self.has_unexplained_mounts
+            && outputs.into_iter().any(|output| messages::has_mount_error(output.as_ref()))
+        {
+            self.explain_mounts();
+        }
+    }
+
+    pub(crate) fn explain_mounts(&mut self) {
+        if mem::take(&mut self.has_unexplained_mounts) {
+            messages::warn(messages::MOUNT_ADVICE);
+        }
+    }
+
+    /// Restores the originals. A failure to do so replaces the check's result, and is also printed,
+    /// because an interrupted check shows no error.
+    pub(crate) fn close<T>(&mut self, mut result: Measured<T>) -> Measured<T> {
+        if let Err(Inconclusive(reason)) = &result {
+            self.explain_mount_errors([reason]);
+        }
+        for (name, folder) in &mut self.folders {
+            if let Err(error) = folder.close() {
+                let failure = messages::failure(name, &error);
+                messages::warn(&failure);
+                result = inconclusive(failure);
+            }
+        }
+        result
     }
 }
 
-fn refusal(folder: &Path, cause: &str) -> Inconclusive {
-    Inconclusive(format!("cannot use {} in `files`: {cause}", folder.display()))
+impl Drop for Files {
+    fn drop(&mut self) {
+        self.close(Ok(())).ok();
+    }
+}
+
+fn open_folder(state: &Path, path: &Path) -> io::Result<Box<dyn Folder>> {
+    let (workspace, abandoned) = Workspace::create(state, path)?;
+    abandoned.into_iter().try_for_each(|workspace| recovery::restore_backup(&workspace))?;
+    recovery::restore_moved_original(&workspace)?;
+    validation::check_contents(path)?;
+    #[cfg(target_os = "linux")]
+    if isolation::is_active() {
+        return Ok(Box::new(mounted::MountedFolder::open(workspace)?));
+    }
+    Ok(Box::new(InPlaceFolder::open(workspace)?))
 }
 
 #[cfg(test)]

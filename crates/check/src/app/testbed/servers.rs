@@ -101,7 +101,9 @@ impl<'a> Testbed<'a> {
             }
         }
         context.progress("Starting the application");
+        context.files.borrow_mut().begin_run(None)?;
         testbed.open().await?;
+        testbed.end_file_writes()?;
         testbed.file_seed = context.files.borrow_mut().snapshot()?;
         let heartbeats = worker_startup::heartbeat_tables(&testbed.gate().borrow().worker_idle);
         testbed.heartbeats = heartbeats;
@@ -204,7 +206,7 @@ impl<'a> Testbed<'a> {
     }
 
     async fn run_setup(&self) -> Measured<()> {
-        self.context.files.borrow_mut().restore_original()?;
+        self.context.files.borrow_mut().begin_setup()?;
         match self.setup_addresses {
             Some(at) => self.commands.run_setup(at).await,
             None => Ok(()),
@@ -377,7 +379,18 @@ impl<'a> Testbed<'a> {
         for store in &mut self.stores {
             store.execute("ROLLBACK").await?;
         }
-        Ok(())
+        self.end_file_writes()
+    }
+
+    /// Until the next run, a change in the folders of `files` may be another program's.
+    pub(crate) fn end_file_writes(&self) -> Measured<()> {
+        /// Enough for an error and its stack trace.
+        const TAIL: usize = 16 << 10;
+        let mut files = self.context.files.borrow_mut();
+        let tail =
+            |process: &Process| process.output_since(process.output_length().saturating_sub(TAIL));
+        files.explain_mount_errors(self.processes.values().flatten().map(tail));
+        files.end_run()
     }
 
     /// Brings back the seed. With `restarts`, the processes also lose what they have cached.
@@ -393,7 +406,7 @@ impl<'a> Testbed<'a> {
         if let Some(redis) = &mut self.redis {
             redis.restore().await?;
         }
-        self.context.files.borrow_mut().restore(&self.file_seed)?;
+        self.context.files.borrow_mut().begin_run(Some(&self.file_seed))?;
         if self.has_undo_log {
             for store in &mut self.stores {
                 store.restore(is_ignored).await?;

@@ -1,14 +1,17 @@
 use std::{
-    fs,
+    fs::{self, File},
+    io::Write,
     os::unix::fs::symlink,
     path::{Path, PathBuf},
     process::Command,
-    time::{Duration, SystemTime},
 };
 
 use super::{
-    aside::{self, Aside},
-    tree::{self, Tree},
+    chunks::{ChunkStore, Retention},
+    folder::Folder,
+    open_folder,
+    tree::Tree,
+    validation,
 };
 
 fn project() -> (tempfile::TempDir, PathBuf) {
@@ -28,53 +31,86 @@ fn names(folder: &Path) -> Vec<String> {
     names
 }
 
-#[test]
-fn any_snapshot_comes_back_and_the_original_stays() {
-    let (_folder, root) = project();
-    let media = root.join("media");
-    let aside = Aside::open(&media, &|_| {}).unwrap();
-    let original = tree::list_original(&media, &aside.original()).unwrap();
-    aside.move_original().unwrap();
-    let mut tree = Tree::new(media.clone(), aside.contents());
-    tree.restore(&original).unwrap();
-    fs::write(media.join("a/real.txt"), "edit").unwrap();
-    fs::write(media.join("upload"), "new").unwrap();
-    let later = tree.snapshot().unwrap();
+fn open(root: &Path) -> Box<dyn Folder> {
+    fs::create_dir_all(root.join("state")).unwrap();
+    open_folder(&root.join("state"), &root.join("media")).unwrap()
+}
 
-    tree.restore(&original).unwrap();
-    assert_eq!(
-        (names(&media), fs::read(media.join("a/real.txt")).unwrap()),
-        (vec!["a".to_owned()], b"real".to_vec())
-    );
-    fs::remove_dir_all(media.join("a")).unwrap();
-    symlink(&root, media.join("a")).unwrap();
-    tree.restore(&later).unwrap();
-    assert_eq!(fs::read(media.join("a/real.txt")).unwrap(), b"edit");
-    assert_eq!(fs::read(media.join("upload")).unwrap(), b"new");
-
-    assert!(Aside::open(&media, &|_| {}).err().unwrap().to_string().contains("another check"));
-    drop(aside);
-    assert_eq!((names(&root), names(&media)), (vec!["media".to_owned()], vec!["a".to_owned()]));
-    assert_eq!(fs::read(media.join("a/real.txt")).unwrap(), b"real");
+fn read(root: &Path, path: &str) -> String {
+    fs::read_to_string(root.join(path)).unwrap()
 }
 
 #[test]
-fn the_next_start_puts_back_what_a_killed_check_left_and_keeps_later_files() {
-    for (age, expected) in [(0, &["media"][..]), (3_600, &["media", "media.locklab-copy-1"])] {
-        let (_folder, root) = project();
-        let home = root.join(".media.locklab");
-        fs::create_dir(&home).unwrap();
-        fs::File::create(home.join("lock"))
-            .unwrap()
-            .set_modified(SystemTime::now() - Duration::from_secs(age))
-            .unwrap();
-        fs::rename(root.join("media"), home.join("original")).unwrap();
-        fs::create_dir(root.join("media")).unwrap();
-        fs::write(root.join("media/upload"), "").unwrap();
-        drop(Aside::open(&root.join("media"), &|_| {}).unwrap());
-        assert_eq!(names(&root), expected);
-        assert_eq!(names(&root.join("media")), ["a"]);
+fn any_snapshot_comes_back_and_then_the_original() {
+    let (_folder, root) = project();
+    let media = root.join("media");
+    let mut folder = open(&root);
+    folder.begin_run(None).unwrap();
+    fs::write(media.join("a/real.txt"), "edit").unwrap();
+    fs::write(media.join("upload"), "new").unwrap();
+    let later = folder.snapshot().unwrap();
+
+    folder.begin_run(Some(&folder.original())).unwrap();
+    assert_eq!(names(&media), ["a"]);
+    assert_eq!(read(&media, "a/real.txt"), "real");
+    fs::remove_dir_all(media.join("a")).unwrap();
+    symlink(&root, media.join("a")).unwrap();
+    fs::write(root.join("outside"), "outside").unwrap();
+    fs::hard_link(root.join("outside"), media.join("upload")).unwrap();
+    folder.begin_run(Some(&later)).unwrap();
+    assert_eq!([read(&media, "a/real.txt"), read(&media, "upload")], ["edit", "new"]);
+
+    let error = open_folder(&root.join("state"), &media.join("a")).err().unwrap();
+    assert!(error.to_string().contains("another check"), "{error}");
+    folder.close().unwrap();
+    drop(folder);
+    assert_eq!(names(&root), ["media", "outside", "state"]);
+    assert_eq!([names(&media), names(&root.join("state"))], [["a"], ["lock"]]);
+    assert_eq!([read(&media, "a/real.txt"), read(&root, "outside")], ["real", "outside"]);
+}
+
+#[test]
+fn every_version_between_runs_is_rescued_and_an_open_log_only_once() {
+    let (_folder, root) = project();
+    let mut log = File::options().append(true).open(root.join("media/a/real.txt")).unwrap();
+    let mut folder = open(&root);
+    for number in ["1", "2", "3"] {
+        folder.begin_run(Some(&folder.original())).unwrap();
+        fs::write(root.join("media/own"), number).unwrap();
+        folder.end_run().unwrap();
+        fs::write(root.join("media/upload"), number).unwrap();
+        log.write_all(number.as_bytes()).unwrap();
     }
+    folder.close().unwrap();
+    let copy = root.join("media.locklab-copy-1");
+    let files = ["upload", "upload.~1~", "upload.~2~", "a/real.txt", "a/real.txt.appended"];
+    assert_eq!(files.map(|file| read(&copy, file)), ["1", "2", "3", "real1", "23"]);
+    assert!(!copy.join("own").exists());
+    assert_eq!(read(&root, "media/a/real.txt"), "real");
+}
+
+#[test]
+fn only_the_versions_in_use_count_towards_the_limit() {
+    let (_folder, root) = project();
+    let mut tree = Tree::new(&root.join("media"), &ChunkStore::new(root.join("chunks"), 250));
+    let mut snapshot = |byte: u8| {
+        fs::write(root.join("media/a/real.txt"), [byte; 100]).unwrap();
+        tree.scan(Retention::Copy)
+    };
+    (0..10).for_each(|byte| drop(snapshot(byte).unwrap()));
+    assert_eq!(names(&root.join("chunks")).len(), 1);
+    let _kept = [snapshot(10).unwrap(), snapshot(11).unwrap()];
+    assert!(snapshot(12).err().unwrap().to_string().contains("shorter journey"));
+}
+
+#[test]
+fn a_folder_that_an_earlier_version_found_absent_is_rescued() {
+    let (_folder, root) = project();
+    fs::create_dir(root.join(".media.locklab")).unwrap();
+    fs::write(root.join(".media.locklab/absent"), "").unwrap();
+    open(&root).close().unwrap();
+    assert_eq!(names(&root), ["media.locklab-copy-1", "state"]);
+    assert_eq!(read(&root, "media.locklab-copy-1/a/real.txt"), "real");
 }
 
 #[test]
@@ -94,15 +130,14 @@ fn the_root_tracked_files_and_links_that_lead_outside_are_refused() {
         ("media", "Git tracks media/a/real.txt"),
         (".git", "no folder"),
     ] {
-        let error = aside::resolve_in(Path::new(folder), &root).unwrap_err();
+        let error = validation::resolve(Path::new(folder), &root).unwrap_err();
         assert!(error.contains(expected), "{folder}: {error}");
     }
-    assert_eq!(aside::resolve_in(Path::new("./storage/"), &root).unwrap(), root.join("storage"));
+    assert_eq!(validation::resolve(Path::new("./storage/"), &root).unwrap(), root.join("storage"));
     symlink("/tmp", root.join("storage/link")).unwrap();
     assert!(
-        tree::list_original(&root.join("storage"), &root)
-            .err()
-            .unwrap()
+        validation::check_contents(&root.join("storage"))
+            .unwrap_err()
             .to_string()
             .contains("leads outside")
     );

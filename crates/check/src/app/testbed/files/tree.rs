@@ -1,220 +1,216 @@
-//! Lists a folder, and makes it equal to an earlier listing. Links are never followed.
+//! Lists a folder, and makes it equal to an earlier listing.
 
 use std::{
-    collections::BTreeMap,
-    fs::{self, File, Metadata, Permissions},
-    io,
-    os::unix::fs::{MetadataExt, PermissionsExt, lchown, symlink},
+    collections::HashMap,
+    fs::{self, File, Metadata},
+    io::{self, ErrorKind},
+    os::unix::fs::{FileExt, MetadataExt, OpenOptionsExt, symlink},
     path::{Path, PathBuf},
     rc::Rc,
-    time::SystemTime,
+    time::{Duration, SystemTime},
 };
 
-/// The most files of a folder, and the most bytes of its original.
-const FILES_MAX: usize = 20_000;
-const SIZE_MAX: u64 = 4 << 30;
+use nix::libc;
 
-enum Content {
+use super::{
+    chunks::{self, CHUNK_SIZE, Chunk, ChunkStore, Retention},
+    disk::{self, Access},
+    validation,
+};
+
+#[derive(PartialEq)]
+pub(super) enum Content {
     Folder,
-    /// Where its bytes are kept.
-    File(PathBuf),
+    File(Vec<Rc<Chunk>>),
     Link(PathBuf),
+    /// A socket, a pipe or a device. It is never created, and removed only if it is in the way.
+    Special,
 }
 
 /// One version of a file, a folder or a link.
 pub(super) struct Version {
     /// Relative to the root.
-    path: PathBuf,
-    content: Content,
-    mode: u32,
-    owner: (u32, u32),
-    modified: SystemTime,
+    pub path: PathBuf,
+    pub content: Content,
+    pub metadata: Metadata,
+    /// It was read so soon after a change that the next change may have the same timestamp.
+    is_racy: bool,
 }
 
-/// A folder comes before what it holds.
+/// A folder comes before its contents.
 pub(super) type Listing = Rc<[Rc<Version>]>;
 
-/// Changes whenever a file does.
-type Stamp = (u32, Option<(u64, u64, i64, i64, i64)>);
+pub(super) fn by_path(listing: &Listing) -> HashMap<&Path, &Rc<Version>> {
+    listing.iter().map(|version| (version.path.as_path(), version)).collect()
+}
 
 pub(super) struct Tree {
     pub root: PathBuf,
-    contents: PathBuf,
-    /// The version that each path had when it was last seen.
-    present: BTreeMap<PathBuf, (Stamp, Rc<Version>)>,
-    versions: usize,
+    store: Rc<ChunkStore>,
+    last_scan: Listing,
 }
 
 impl Tree {
-    pub(super) fn new(root: PathBuf, contents: PathBuf) -> Self {
-        Self { root, contents, present: BTreeMap::new(), versions: 0 }
+    pub(super) fn new(root: &Path, store: &Rc<ChunkStore>) -> Self {
+        Self { root: root.to_owned(), store: Rc::clone(store), last_scan: Listing::default() }
     }
 
-    pub(super) fn snapshot(&mut self) -> io::Result<Listing> {
-        let mut known = std::mem::take(&mut self.present);
-        for (path, metadata) in walk(&self.root)? {
-            let version = match known.remove(&path).filter(|(old, _)| *old == stamp(&metadata)) {
-                Some((_, version)) => version,
+    /// Reads only the files that have changed since the last scan.
+    pub(super) fn scan(&mut self, retention: Retention) -> io::Result<Listing> {
+        let known = by_path(&self.last_scan);
+        let mut versions = Vec::new();
+        disk::walk(&self.root, Access::Forced, &mut |path, metadata| {
+            let unchanged = known.get(path).filter(|version| {
+                !version.is_racy
+                    && stamp(&version.metadata) == stamp(metadata)
+                    && (retention == Retention::HashOnly
+                        || version.chunks().iter().all(|chunk| chunk.is_stored()))
+            });
+            versions.push(match unchanged {
+                Some(version) => Rc::clone(version),
+                None => Rc::new(self.read(path, metadata, retention)?),
+            });
+            // No limit may keep an original from being restored.
+            if retention == Retention::Copy {
+                validation::check_count(versions.len())
+            } else {
+                Ok(())
+            }
+        })?;
+        self.last_scan = versions.into();
+        Ok(Rc::clone(&self.last_scan))
+    }
+
+    fn read(&self, path: &Path, metadata: &Metadata, retention: Retention) -> io::Result<Version> {
+        let is_racy = is_recent(metadata);
+        let file = disk::join(&self.root, path);
+        let content = match metadata.file_type() {
+            kind if kind.is_dir() => Content::Folder,
+            kind if kind.is_symlink() => Content::Link(fs::read_link(file)?),
+            kind if kind.is_file() => {
+                Content::File(self.store.add(&file, metadata.len(), retention)?)
+            }
+            _ => Content::Special,
+        };
+        Ok(Version { path: path.to_owned(), content, metadata: metadata.clone(), is_racy })
+    }
+
+    /// Undoes the differences between the last scan and `listing`, so a file that has appeared since
+    /// that scan stays. Whatever frees space comes first, because the disk may be full.
+    pub(super) fn restore(&self, listing: &Listing) -> io::Result<()> {
+        let wanted = by_path(listing);
+        let mut kept = HashMap::new();
+        let path_of = |version: &Version| disk::join(&self.root, &version.path);
+        for folder in self.last_scan.iter().filter(|version| version.metadata.is_dir()) {
+            disk::grant(&path_of(folder), &folder.metadata, 0o700);
+        }
+        for present in self.last_scan.iter().rev() {
+            let is_kept = match wanted.get(present.path.as_path()) {
+                Some(version) => present.can_become(version),
                 None => {
-                    self.versions += 1;
-                    let kept = self.contents.join(self.versions.to_string());
-                    let copy = if metadata.is_file() {
-                        fs::copy(self.root.join(&path), &kept).map(drop)
-                    } else {
-                        Ok(())
-                    };
-                    match copy.and_then(|()| version(&self.root, &path, &metadata, kept)) {
-                        Err(error) if error.kind() == io::ErrorKind::NotFound => continue,
-                        version => version?,
-                    }
+                    let parent = present.path.parent().and_then(|parent| wanted.get(parent));
+                    present.content == Content::Special
+                        && parent.is_some_and(|parent| parent.metadata.is_dir())
                 }
             };
-            self.present.insert(path, (stamp(&metadata), version));
-        }
-        Ok(self.present.values().map(|(_, version)| Rc::clone(version)).collect())
-    }
-
-    pub(super) fn restore(&mut self, listing: &Listing) -> io::Result<()> {
-        let wanted: BTreeMap<&PathBuf, &Rc<Version>> =
-            listing.iter().map(|version| (&version.path, version)).collect();
-        let mut known = std::mem::take(&mut self.present);
-        for (path, metadata) in walk(&self.root)? {
-            let is_wanted = |(old, version): &(Stamp, Rc<Version>)| {
-                *old == stamp(&metadata)
-                    && wanted.get(&path).is_some_and(|own| Rc::ptr_eq(own, version))
-            };
-            let is_folder = metadata.is_dir()
-                && wanted.get(&path).is_some_and(|own| matches!(own.content, Content::Folder));
-            match known.remove(&path).filter(is_wanted) {
-                Some(unchanged) => drop(self.present.insert(path, unchanged)),
-                None if is_folder => {}
-                None => remove(&self.root.join(path))?,
+            if is_kept {
+                kept.insert(present.path.as_path(), present);
+            } else {
+                remove_entry(&path_of(present), &present.metadata)?;
             }
         }
-        for version in listing.iter() {
-            if !self.present.contains_key(&version.path) {
-                let path = self.root.join(&version.path);
-                create(&path, version)?;
-                self.present.insert(
-                    version.path.clone(),
-                    (stamp(&fs::symlink_metadata(path)?), Rc::clone(version)),
-                );
+        let mut changes: Vec<_> = listing
+            .iter()
+            .map(|version| (version, kept.get(version.path.as_path()).map(|present| &***present)))
+            .filter(|(version, present)| {
+                present.is_none_or(|present| present.content != version.content)
+            })
+            .collect();
+        changes.sort_by_key(|(version, present)| {
+            present.is_none_or(|present| present.metadata.len() <= version.metadata.len())
+        });
+        for (version, present) in changes {
+            let path = path_of(version);
+            write_entry(&path, version, present).map_err(disk::at(&path))?;
+        }
+        for version in listing.iter().rev() {
+            let is_untouched = kept
+                .get(version.path.as_path())
+                .is_some_and(|present| Rc::ptr_eq(present, version));
+            if version.metadata.is_dir() || !is_untouched {
+                disk::set_metadata(&path_of(version), &version.metadata);
             }
         }
         Ok(())
     }
 }
 
-/// Lists a folder that is about to move to `aside`, where its files then stay.
-pub(super) fn list_original(root: &Path, aside: &Path) -> io::Result<Listing> {
-    let entries = walk(root)?;
-    if entries.iter().map(|(_, metadata)| metadata.len()).sum::<u64>() > SIZE_MAX {
-        return Err(io::Error::other(
-            "it is larger than 4 GiB. Point the application at an empty folder",
-        ));
-    }
-    let version = |(path, metadata): &(PathBuf, Metadata)| {
-        if metadata.is_symlink()
-            && !fs::canonicalize(root.join(path)).is_ok_and(|target| target.starts_with(root))
-        {
-            return Err(io::Error::other(format!(
-                "the link {} leads outside of it, where nothing is restored. Remove the link, or name a folder without one",
-                path.display()
-            )));
+impl Version {
+    pub(super) fn chunks(&self) -> &[Rc<Chunk>] {
+        match &self.content {
+            Content::File(chunks) => chunks,
+            _ => &[],
         }
-        version(root, path, metadata, aside.join(path))
-    };
-    entries.iter().map(version).collect()
+    }
+
+    /// A file is rewritten in place, because a process may have it open. That must not reach another
+    /// file through a new hard link.
+    fn can_become(&self, wanted: &Self) -> bool {
+        let has_old_links =
+            wanted.metadata.nlink() > 1 && self.metadata.ino() == wanted.metadata.ino();
+        self.content == wanted.content
+            || self.metadata.is_file()
+                && wanted.metadata.is_file()
+                && (self.metadata.nlink() == 1 || has_old_links)
+    }
 }
 
-pub(super) fn newest_change(root: &Path) -> io::Result<Option<SystemTime>> {
-    Ok(walk(root)?.iter().filter_map(|(_, metadata)| metadata.modified().ok()).max())
+/// Changes whenever a file does.
+fn stamp(metadata: &Metadata) -> impl PartialEq + use<> {
+    let times = [metadata.mtime(), metadata.mtime_nsec(), metadata.ctime(), metadata.ctime_nsec()];
+    (metadata.mode(), metadata.ino(), metadata.len(), times)
 }
 
-/// Succeeds if there is nothing at this path.
-pub(super) fn remove(path: &Path) -> io::Result<()> {
-    // Without a trailing slash, which would follow a link.
-    let path = path.components().as_path();
-    let removed = fs::symlink_metadata(path).and_then(|metadata| {
-        if metadata.is_dir() { fs::remove_dir_all(path) } else { fs::remove_file(path) }
-    });
-    removed
-        .or_else(|error| if error.kind() == io::ErrorKind::NotFound { Ok(()) } else { Err(error) })
+/// Whether the file system's clock may not have ticked since the last change.
+fn is_recent(metadata: &Metadata) -> bool {
+    let tick = Duration::from_millis(if metadata.ctime_nsec() == 0 { 2_000 } else { 20 });
+    let changed_at = Duration::new(metadata.ctime().max(0) as u64, metadata.ctime_nsec() as u32);
+    SystemTime::UNIX_EPOCH.elapsed().is_ok_and(|now| now.abs_diff(changed_at) < tick)
 }
 
-fn stamp(metadata: &Metadata) -> Stamp {
-    let content = (
-        metadata.ino(),
-        metadata.len(),
-        metadata.mtime(),
-        metadata.mtime_nsec(),
-        metadata.ctime_nsec(),
-    );
-    (metadata.mode(), (!metadata.is_dir()).then_some(content))
+fn remove_entry(path: &Path, metadata: &Metadata) -> io::Result<()> {
+    match if metadata.is_dir() { fs::remove_dir(path) } else { fs::remove_file(path) } {
+        Err(error) if error.kind() == ErrorKind::DirectoryNotEmpty => Ok(()),
+        removed => disk::unless_vanished(path, removed),
+    }
 }
 
-fn version(
-    root: &Path,
-    path: &Path,
-    metadata: &Metadata,
-    kept: PathBuf,
-) -> io::Result<Rc<Version>> {
-    let content = match metadata.file_type() {
-        kind if kind.is_dir() => Content::Folder,
-        kind if kind.is_symlink() => Content::Link(fs::read_link(root.join(path))?),
-        _ => Content::File(kept),
-    };
-    let owner = (metadata.uid(), metadata.gid());
-    Ok(Rc::new(Version {
-        path: path.to_owned(),
-        content,
-        mode: metadata.mode(),
-        owner,
-        modified: metadata.modified()?,
-    }))
-}
-
-fn create(path: &Path, version: &Version) -> io::Result<()> {
-    match &version.content {
+fn write_entry(path: &Path, version: &Version, present: Option<&Version>) -> io::Result<()> {
+    let wanted = match &version.content {
+        Content::Folder => return fs::create_dir_all(path),
         Content::Link(target) => return symlink(target, path),
-        Content::Folder => fs::create_dir_all(path)?,
-        Content::File(kept) => {
-            let mut file = File::create_new(path)?;
-            io::copy(&mut File::open(kept)?, &mut file)?;
-            file.set_modified(version.modified)?;
+        Content::Special => return Ok(()),
+        Content::File(chunks) => chunks,
+    };
+    let mut options = File::options();
+    options.write(true).mode(0o600).custom_flags(libc::O_NOFOLLOW);
+    let opened = present.and_then(|present| {
+        disk::grant(path, &present.metadata, 0o200);
+        Some((options.open(path).ok()?, present.chunks()))
+    });
+    let (file, old) = match opened {
+        Some(opened) => opened,
+        // A running program, or another user's file, can only be replaced.
+        None => {
+            remove_entry(path, &version.metadata)?;
+            (options.create_new(true).open(path)?, &[][..])
+        }
+    };
+    file.set_len(chunks::length(wanted))?;
+    for (index, chunk) in wanted.iter().enumerate() {
+        if old.get(index) != Some(chunk) {
+            file.write_all_at(&chunk.read()?, index as u64 * CHUNK_SIZE)?;
         }
     }
-    // Only root can, and needs to, give a file away.
-    lchown(path, Some(version.owner.0), Some(version.owner.1)).ok();
-    fs::set_permissions(path, Permissions::from_mode(version.mode))
-}
-
-/// The root and everything in it, in order, except for sockets, pipes and devices.
-fn walk(root: &Path) -> io::Result<Vec<(PathBuf, Metadata)>> {
-    let mut found = Vec::new();
-    let mut pending = vec![PathBuf::new()];
-    while let Some(path) = pending.pop() {
-        // The application may delete a file at any time.
-        let Ok(metadata) = fs::symlink_metadata(root.join(&path).components().as_path()) else {
-            continue;
-        };
-        if metadata.is_dir() {
-            match fs::read_dir(root.join(&path)) {
-                Err(error) if error.kind() == io::ErrorKind::NotFound => continue,
-                entries => {
-                    pending.extend(entries?.flatten().map(|entry| path.join(entry.file_name())));
-                }
-            }
-        }
-        if metadata.is_dir() || metadata.is_file() || metadata.is_symlink() {
-            found.push((path, metadata));
-        }
-        if found.len() > FILES_MAX {
-            return Err(io::Error::other(format!(
-                "it has more than {FILES_MAX} files. Point the application at an empty folder"
-            )));
-        }
-    }
-    found.sort_by(|(one, _), (other, _)| one.cmp(other));
-    Ok(found)
+    Ok(())
 }

@@ -1,0 +1,84 @@
+//! `files` loses nothing of the user's. `tests/check-app/files/scenarios.py` has the scenarios.
+
+use nix::unistd::geteuid;
+
+use crate::support::check_app_command::{run, shell};
+
+async fn scenario(name: &str) {
+    let user = if geteuid().is_root() { "" } else { "--map-current-user --keep-caps" };
+    let command = format!("exec unshare --mount {user} python files/scenarios.py {name}");
+    let (code, output) = run(shell(&command)).await;
+    assert_eq!(code, 0, "{output}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_kill_and_git_clean_lose_nothing() {
+    scenario("kill_and_git_clean").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_kill_during_the_backup_or_the_recovery_loses_nothing() {
+    scenario("kill_while_copying").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_second_ctrl_c_loses_nothing() {
+    scenario("second_ctrl_c").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_upload_of_another_program_survives() {
+    scenario("foreign_writer").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_volume_is_restored() {
+    scenario("volume").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_overlay_is_restored() {
+    scenario("overlay").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_full_disk_ends_the_check_and_loses_nothing() {
+    scenario("full_disk").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_failed_restore_is_finished_by_the_next_check() {
+    scenario("full_disk_during_restore").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_checkpoints_share_a_growing_log() {
+    scenario("growing_log").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_original_that_was_moved_aside_is_put_back() {
+    scenario("moved_aside").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_errors_of_a_mount_point_are_explained() {
+    scenario("mount_point").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn an_absent_folder_stays_absent() {
+    scenario("absent_folder").await;
+}
