@@ -34,11 +34,13 @@ mod waits;
 use clap::ValueEnum;
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 use locklab_report::Report;
+use serde::{Serialize, de::Error};
 use strum::VariantArray;
 use tokio_util::sync::CancellationToken;
 
 use self::{
     diagnosis::explanation::Anomaly,
+    judge::{excuse::Excuse, gap::Gap},
     model::verdict::Verdict,
     project::settings::Isolation,
     search::saved_runs::SavedCheck,
@@ -125,7 +127,7 @@ pub fn unchecked_report(args: &CheckAppArgs, reason: &str) -> Report {
 /// The report on the runs that `--save-runs` has written, for Locklab's own tests.
 ///
 /// # Errors
-/// The runs are not in the present format.
+/// The runs are not in the present format, or `--accept` cannot write its file.
 #[doc(hidden)]
 pub fn judge_saved_runs(
     project: &Project,
@@ -133,8 +135,29 @@ pub fn judge_saved_runs(
 ) -> serde_json::Result<AppReport> {
     Ok(match serde_json::from_value(runs)? {
         SavedCheck::Unchecked(reason) => AppReport::unchecked(project, &reason),
-        SavedCheck::Checked(result) => AppReport::of(&result.judge(project)),
+        SavedCheck::Checked(result) => {
+            let result = result.judge(project);
+            stages::accept(&result).map_err(serde_json::Error::custom)?;
+            AppReport::of(&result)
+        }
     })
+}
+
+/// The kind and the id of every verdict, anomaly, gap and excuse, as the JSON has them.
+#[doc(hidden)]
+#[must_use]
+pub fn report_ids() -> Vec<(&'static str, String)> {
+    fn ids(kind: &'static str, values: &[impl Serialize]) -> Vec<(&'static str, String)> {
+        let id = |value| Some((kind, serde_json::to_value(value).ok()?.as_str()?.to_owned()));
+        values.iter().filter_map(id).collect()
+    }
+    [
+        ids("verdict", Verdict::value_variants()),
+        ids("anomaly", Anomaly::VARIANTS),
+        ids("gap", Gap::VARIANTS),
+        ids("excuse", Excuse::VARIANTS),
+    ]
+    .concat()
 }
 
 /// The id of every verdict and of every anomaly, as the JSON has them.

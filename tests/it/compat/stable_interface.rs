@@ -4,6 +4,7 @@
 use std::{collections::BTreeSet, fs};
 
 use locklab::{http, program};
+use locklab_check::app;
 use serde_json::Value;
 
 use crate::support::{
@@ -96,7 +97,9 @@ fn public_interface_stays_backward_compatible() {
     let targets = make.lines().filter_map(|line| line.split_once(':'));
     let is_target = |name: &&str| name.bytes().all(|it| it.is_ascii_lowercase() || it == b'-');
     let targets = targets.map(|(name, _)| name).filter(is_target).map(|it| format!("make {it}"));
-    let now = flags().chain(interface()).chain(reports()).chain(metrics).chain(targets);
+    let ids =
+        app::report_ids().into_iter().map(|(kind, id)| format!("report check-app {kind} {id}"));
+    let now = flags().chain(interface()).chain(reports()).chain(ids).chain(metrics).chain(targets);
     let now: BTreeSet<String> = now.map(|line| line.trim_end().to_owned()).collect();
     let file = fs::read_to_string(PATH).unwrap_or_default();
     let promised: BTreeSet<String> = file.lines().map(str::to_owned).collect();

@@ -203,7 +203,7 @@ async fn search(
 }
 
 /// Adds the findings that `--accept` has accepted to their file.
-fn accept(result: &CheckResult<'_>) -> Result<(), String> {
+pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
     let mut new: Vec<(Fingerprint, String)> = Vec::new();
     for (place, finding) in
         result.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted)

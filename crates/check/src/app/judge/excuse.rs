@@ -29,9 +29,19 @@ use crate::{
     engine::redis_command::KeyId,
 };
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::Display)]
+#[derive(
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    Serialize,
+    strum::Display,
+    strum::VariantArray,
+)]
 #[serde(rename_all = "kebab-case")]
-#[cfg_attr(test, derive(strum::VariantArray))]
 pub(crate) enum Excuse {
     #[strum(to_string = "an operation failed and changed nothing, as it may in a conflict")]
     Abort,
