@@ -34,7 +34,7 @@ mod waits;
 use clap::ValueEnum;
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 use locklab_report::Report;
-use serde::{Serialize, de::Error};
+use serde::{Deserialize, Serialize, de::Error};
 use strum::VariantArray;
 use tokio_util::sync::CancellationToken;
 
@@ -136,11 +136,26 @@ pub fn judge_saved_runs(
     Ok(match serde_json::from_value(runs)? {
         SavedCheck::Unchecked(reason) => AppReport::unchecked(project, &reason),
         SavedCheck::Checked(result) => {
-            let result = result.judge(project);
+            let result = result.judge(project)?;
             stages::accept(&result).map_err(serde_json::Error::custom)?;
             AppReport::of(&result)
         }
     })
+}
+
+/// The names of the pairs that a saved recording leads to, in order, for Locklab's own tests.
+///
+/// # Errors
+/// The runs are not in the present format.
+#[doc(hidden)]
+pub fn plan_saved_recording(
+    project: &Project,
+    runs: &serde_json::Value,
+) -> serde_json::Result<Vec<String>> {
+    match SavedCheck::deserialize(runs)? {
+        SavedCheck::Unchecked(_) => Ok(Vec::new()),
+        SavedCheck::Checked(mut result) => result.plan(project),
+    }
 }
 
 /// The kind and the id of every verdict, anomaly, gap and excuse, as the JSON has them.

@@ -7,4 +7,5 @@ pub(crate) mod recorder;
 mod relayed_request;
 mod routes;
 mod row_use;
+pub(crate) mod saved_requests;
 pub(crate) mod selection;

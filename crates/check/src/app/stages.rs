@@ -197,7 +197,8 @@ async fn search(
     accept(&check.result).map_err(Inconclusive)?;
     if let Some(path) = &context.project.runs_file {
         let catalog = check.runners[0].testbed.gate().borrow().catalog.as_deref().cloned();
-        SavedCheck::of(check.result(), catalog.unwrap_or_default()).write(path)?;
+        let requests = check.saved_requests.clone();
+        SavedCheck::of(check.result(), catalog.unwrap_or_default(), requests).write(path)?;
     }
     Ok(AppReport::of(check.result()))
 }

@@ -30,6 +30,8 @@ pub struct Report {
     pub text: String,
     /// The file of accepted findings after the check.
     pub accepted: String,
+    /// The pairs of a recording, including those that got no run.
+    pub plan: Vec<String>,
 }
 
 pub fn all() -> Vec<Case> {
@@ -71,8 +73,12 @@ impl Case {
             .unwrap_or_else(|error| self.unreadable(&error));
         let accepted = fs::read_to_string(ACCEPTED).unwrap_or_default();
         env::set_current_dir(PROGRAMS).unwrap();
+        let json = serde_json::to_value(&report).unwrap();
+        let plan =
+            json.get("recording").map(|_| app::plan_saved_recording(&project, runs).unwrap());
         Report {
-            json: serde_json::to_value(&report).unwrap(),
+            json,
+            plan: plan.unwrap_or_default(),
             text: anstream::adapter::strip_str(&report.text(WIDTH, false)).to_string(),
             accepted,
         }

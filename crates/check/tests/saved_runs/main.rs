@@ -24,6 +24,9 @@ fn assert_case(case: &Case) -> Report {
 
     let anomalies = report.members("findings", "anomaly").join(", ");
     let mut snapshot = format!("verdict: {verdict}\nanomalies: [{anomalies}]\n\n{}", report.text);
+    if !report.plan.is_empty() {
+        snapshot += &format!("\nplanned pairs:\n  {}\n", report.plan.join("\n  "));
+    }
     if report.items("findings").len() > 0 {
         snapshot += &accepted_entries(case, &runs);
     }

@@ -69,7 +69,7 @@ pub struct CheckAppArgs {
 
     /// Record the requests of your browser, or of COMMAND, and check each one that changes
     /// something. It needs only --setup and --serve
-    #[arg(long, group = "source", conflicts_with_all = ["example", "init", "replay", "prepare", "idempotent", "shard", "save_runs"])]
+    #[arg(long, group = "source", conflicts_with_all = ["example", "init", "replay", "prepare", "idempotent", "shard"])]
     pub(crate) record: bool,
 
     /// The port of APP_URL during a recording, for a client that has one built in
@@ -203,7 +203,7 @@ pub struct CheckAppArgs {
     #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(600)))]
     pub(crate) patience: Duration,
 
-    /// Write the runs to this file, for Locklab's own tests
+    /// Write the runs to this file, for Locklab's own tests. Nothing in it is masked
     #[arg(long, hide = true, value_name = "FILE", conflicts_with = "db_server")]
     pub(crate) save_runs: Option<PathBuf>,
 

@@ -40,6 +40,10 @@ impl Ignored {
         self.late.clone_from(tables);
     }
 
+    pub(crate) fn background(&self) -> BTreeSet<String> {
+        &self.background | &self.late
+    }
+
     pub(crate) fn heartbeats(&self) -> &BTreeSet<String> {
         &self.heartbeats
     }

@@ -27,6 +27,7 @@ use crate::{
             clients::Clients,
             queue::Queue,
             relayed_request::RelayedRequest,
+            saved_requests::SavedRequest,
             selection::{Observed, Selection},
         },
         run::runner::Runner,
@@ -154,23 +155,20 @@ impl Recorder<'_, '_> {
 
     /// `partner` is the other buyer's request, in lockstep.
     async fn record_request(&mut self, arrival: Arrival, partner: Option<Arrival>) -> Measured<()> {
-        let mut observed = self.relay(arrival).await?;
-        let is_selected = self.selection.consider(&mut observed, &self.settings.only);
-        self.settings.secrets.lock().add(&observed.request, is_selected);
-        if is_selected {
-            observed.request.checkpoint = self.testbed.checkpoints.keep();
-            let name = self.selection.add(observed);
+        let observed = self.relay(arrival, false).await?;
+        let name =
+            self.selection.offer(observed, self.settings, || self.testbed.checkpoints.keep());
+        if let Some(name) = &name {
             self.testbed.context.notify(&format!("Recorded {name}"));
         }
         if let Some(partner) = partner {
-            let observed = self.relay(partner).await?;
-            self.settings.secrets.lock().add(&observed.request, is_selected);
-            self.selection.add_partner(observed, is_selected);
+            let observed = self.relay(partner, true).await?;
+            self.selection.add_partner(observed, self.settings, name.is_some());
         }
         Ok(())
     }
 
-    async fn relay(&mut self, arrival: Arrival) -> Measured<Observed> {
+    async fn relay(&mut self, arrival: Arrival, is_partner: bool) -> Measured<Observed> {
         self.note_stray_steps();
         let is_safe = arrival.request.method().is_safe();
         self.testbed.advance(mem::replace(&mut self.has_written, !is_safe) || !is_safe).await?;
@@ -219,8 +217,7 @@ impl Recorder<'_, '_> {
             self.ignored,
             relayed.responded_at,
         );
-        observed.has_job = has_job;
-        observed.writes |= (has_job || !has_ended) && !is_safe;
+        observed.note_later_work(has_job, has_ended);
         observed.problem = violation.or_else(|| {
             let schema = changes_schema.then_some(
                 "it changes the schema, which a recording cannot restore. Let the setup do that",
@@ -228,6 +225,9 @@ impl Recorder<'_, '_> {
             let no_response = (observed.request.status == 0).then_some("it got no response");
             yield_reason.or(schema).or(no_response).or(body_problem).map(str::to_owned)
         });
+        if self.testbed.context.project.runs_file.is_some() {
+            self.selection.saved.push(SavedRequest::of(&observed, has_ended, is_partner));
+        }
         self.has_written |= observed.writes;
         if !has_ended {
             self.yielded.truncate(YIELDED_MAX);

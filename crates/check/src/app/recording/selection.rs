@@ -11,10 +11,15 @@ use tokio::time::{Duration, Instant};
 use crate::app::{
     judge::success,
     model::{history::History, ids::Role, statement::parsed::Label, step::Step},
-    project::{ignored_data::Ignored, recorded_request::RecordedRequest},
+    project::{
+        ignored_data::Ignored,
+        recorded_request::{CheckpointId, RecordedRequest},
+        settings::RecordingSettings,
+    },
     recording::{
         routes::Routes,
         row_use::{self, RowUse},
+        saved_requests::SavedRequest,
     },
     results::recording_summary::RecordingSummary,
     run::calibration::Calibration,
@@ -68,6 +73,12 @@ impl Observed {
             run,
         }
     }
+
+    /// A job, or a response that is still open, may write what the request's own steps do not show.
+    pub(super) fn note_later_work(&mut self, has_job: bool, has_ended: bool) {
+        self.has_job = has_job;
+        self.writes |= (has_job || !has_ended) && !self.request.method.is_safe();
+    }
 }
 
 /// A request to check.
@@ -93,6 +104,8 @@ pub(crate) struct Selection {
     /// The routes of the requests that were meant to write, and succeeded, but changed nothing in
     /// their turn.
     pub effectless_routes: BTreeSet<String>,
+    /// Every request, only for `--save-runs`.
+    pub saved: Vec<SavedRequest>,
     pub(super) routes: Routes,
     /// Whether the first request with each signature was done with its response.
     signatures: BTreeMap<Signature, bool>,
@@ -134,8 +147,23 @@ impl Selection {
         );
     }
 
+    /// Returns the name of a request if it is to be checked, and then keeps the state before it.
+    pub(super) fn offer(
+        &mut self,
+        mut observed: Observed,
+        settings: &RecordingSettings,
+        keep_checkpoint: impl FnOnce() -> CheckpointId,
+    ) -> Option<String> {
+        let is_selected = self.consider(&mut observed, &settings.only);
+        settings.secrets.lock().add(&observed.request, is_selected);
+        is_selected.then(|| {
+            observed.request.checkpoint = keep_checkpoint();
+            self.add(observed)
+        })
+    }
+
     /// Counts a request, and gives it its route. Returns whether it is to be checked.
-    pub(super) fn consider(&mut self, observed: &mut Observed, only: &[String]) -> bool {
+    fn consider(&mut self, observed: &mut Observed, only: &[String]) -> bool {
         let Observed { request, run, writes, problem, has_job, linger, .. } = observed;
         self.summary.requests += 1;
         self.note_late_writes(
@@ -178,10 +206,7 @@ impl Selection {
     }
 
     /// Returns its name, which has a number if its route was seen with other statements.
-    pub(super) fn add(
-        &mut self,
-        Observed { request, run, has_job, linger, row_use, .. }: Observed,
-    ) -> String {
+    fn add(&mut self, Observed { request, run, has_job, linger, row_use, .. }: Observed) -> String {
         let name =
             match self.selected.iter().filter(|other| other.request.route == request.route).count()
             {
@@ -213,8 +238,10 @@ impl Selection {
     pub(super) fn add_partner(
         &mut self,
         Observed { request, run, problem, .. }: Observed,
+        settings: &RecordingSettings,
         is_wanted: bool,
     ) {
+        settings.secrets.lock().add(&request, is_wanted);
         self.summary.requests += 1;
         let route = self.routes.of(&request, &run.steps);
         self.routes.learn(&request, &run.state.changes);

@@ -12,6 +12,7 @@ use crate::{
             verdict::Severity,
         },
         project::{cast::Cast, settings::Project},
+        recording::saved_requests::SavedRequest,
         results::{
             check_result::{CheckResult, TestbedFacts},
             pair_result::{PairResult, Skip},
@@ -47,6 +48,8 @@ pub(crate) struct Check<'a> {
     pub result: CheckResult<'a>,
     /// That of each pair of the result.
     pub calibrations: Vec<Calibration>,
+    /// Those of a recording, only for `--save-runs`.
+    pub saved_requests: Vec<SavedRequest>,
     turns: Turns<'a>,
     /// How many pairs there are.
     count: usize,
@@ -90,6 +93,7 @@ impl<'a> Check<'a> {
             runners,
             result,
             calibrations: Vec::new(),
+            saved_requests: Vec::new(),
             turns: Turns::default(),
             count: 0,
         };

@@ -1,9 +1,9 @@
 //! Saves the runs of a check, and judges them again without a server. The format is only for
 //! Locklab's own tests.
 
-use std::{fs, mem, path::Path};
+use std::{collections::BTreeSet, fs, mem, path::Path};
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, de::Error};
 
 use crate::{
     app::{
@@ -13,11 +13,14 @@ use crate::{
         },
         model::{statement::catalog::Catalog, verdict::Verdict},
         project::{cast::Cast, ignored_data::Ignored, settings::Project},
+        recording::saved_requests::{self, SavedRequest},
         results::{
             check_result::{CheckResult, TestbedFacts},
             finding::{Finding, FollowUp},
             pair_result::{PairResult, Progress},
+            recording_summary::RecordingSummary,
         },
+        search::sweep,
     },
     engine::inconclusive::Measured,
 };
@@ -33,6 +36,9 @@ pub(crate) enum SavedCheck {
 pub(crate) struct SavedResult {
     testbed: TestbedFacts,
     catalog: Catalog,
+    recording: Option<RecordingSummary>,
+    #[serde(default)]
+    requests: Vec<SavedRequest>,
     pairs: Vec<SavedPair>,
     unchecked: Vec<(SavedCast, String)>,
     #[serde(default)]
@@ -47,19 +53,26 @@ type SavedCast = (Option<[String; 2]>, bool);
 struct SavedPair {
     cast: SavedCast,
     progress: Progress,
+    #[serde(default)]
+    background_tables: BTreeSet<String>,
     evidence: Evidence,
     /// Each with the verdict and the schedule number of its finding.
     follow_ups: Vec<(Verdict, usize, FollowUp)>,
 }
 
 impl SavedCheck {
-    pub(crate) fn of(result: &CheckResult<'_>, catalog: Catalog) -> Self {
+    pub(crate) fn of(
+        result: &CheckResult<'_>,
+        catalog: Catalog,
+        requests: Vec<SavedRequest>,
+    ) -> Self {
         let cast = |cast: &Cast<'_>| (cast.names(), cast.is_retry);
         let follow_up = |it: &Finding| (it.harm.verdict, it.schedule_number, it.follow_up.clone());
         let pair = |pair: &PairResult<'_>| {
             Some(SavedPair {
                 cast: cast(&pair.baseline.cast),
                 progress: pair.progress.clone(),
+                background_tables: pair.baseline.observer.ignored.background(),
                 evidence: pair.baseline.evidence.clone()?,
                 follow_ups: pair.findings.iter().map(follow_up).collect(),
             })
@@ -67,6 +80,8 @@ impl SavedCheck {
         Self::Checked(Box::new(SavedResult {
             testbed: result.testbed.clone(),
             catalog,
+            recording: result.recording.clone(),
+            requests,
             pairs: result.pairs.iter().filter_map(pair).collect(),
             unchecked: result.unchecked.iter().map(|(it, why)| (cast(it), why.clone())).collect(),
             independent: result.independent.iter().map(cast).collect(),
@@ -80,12 +95,46 @@ impl SavedCheck {
 }
 
 impl SavedResult {
+    /// Selects the requests and plans the pairs of a recording again, and forgets the runs of any
+    /// other pair. Returns the names of the planned pairs.
+    pub(crate) fn plan(&mut self, project: &Project) -> serde_json::Result<Vec<String>> {
+        let Some((saved, settings)) = self.recording.take().zip(project.recording.as_ref()) else {
+            return Ok(Vec::new());
+        };
+        let ignored = Ignored::new(&project.ignore, self.testbed.heartbeats.clone());
+        for request in &mut self.requests {
+            request.run.parse_again(project.db, &self.catalog);
+        }
+        let selection = saved_requests::select(mem::take(&mut self.requests), settings, &ignored)
+            .map_err(serde_json::Error::custom)?;
+        project.set_operations(sweep::operations(&selection));
+
+        // A request that is selected only now is taken to replay, so that the plan shows it.
+        let replays = |name: &String| {
+            saved.checked.contains(name) || saved.left_out.iter().all(|it| it.request != *name)
+        };
+        let names = || selection.selected.iter().map(|selected| &selected.name);
+        let plan = sweep::plan(project, &selection, &Vec::from_iter(names().map(replays)));
+        let is_planned =
+            |(names, _): &SavedCast| plan.iter().any(|(cast, ..)| cast.names() == *names);
+        self.pairs.retain(|pair| is_planned(&pair.cast));
+        self.unchecked.retain(|(cast, _)| is_planned(cast));
+
+        let checked = names().filter(|name| replays(name)).cloned().collect();
+        let RecordingSummary { requests, writing, merged, filtered, .. } = selection.summary;
+        self.recording =
+            Some(RecordingSummary { requests, writing, merged, filtered, checked, ..saved });
+        Ok(plan.iter().map(|(cast, ..)| cast.name()).collect())
+    }
+
     /// Parses, observes, judges and diagnoses the runs, as the check that made them did.
-    pub(crate) fn judge(self, project: &Project) -> CheckResult<'_> {
-        let Self { testbed, catalog, pairs, unchecked, independent, aborted } = self;
+    pub(crate) fn judge(mut self, project: &Project) -> serde_json::Result<CheckResult<'_>> {
+        self.plan(project)?;
+        let Self { testbed, catalog, recording, pairs, unchecked, independent, aborted, .. } = self;
         let cast = |(names, is_retry): SavedCast| Cast::named(project, names.as_ref(), is_retry);
-        let ignored = Ignored::new(&project.ignore, testbed.heartbeats.clone());
         let judge_pair = |mut saved: SavedPair| {
+            let mut ignored = Ignored::new(&project.ignore, testbed.heartbeats.clone());
+            ignored.add_background(&saved.background_tables);
             saved
                 .evidence
                 .runs_mut()
@@ -116,15 +165,15 @@ impl SavedResult {
             }
             pair
         };
-        CheckResult {
+        Ok(CheckResult {
             project,
             pairs: pairs.into_iter().map(judge_pair).collect(),
             unchecked: unchecked.into_iter().map(|(it, reason)| (cast(it), reason)).collect(),
             independent: independent.into_iter().map(cast).collect(),
-            recording: None,
+            recording,
             aborted,
             timestamp: String::new(),
             testbed,
-        }
+        })
     }
 }

@@ -12,12 +12,12 @@ use crate::{
             cast::Cast,
             operation::{Action, Operation, SuccessRule},
             recorded_request::RecordedRequest,
-            settings::RecordingSettings,
+            settings::{Project, RecordingSettings},
         },
         proxy::public_relay::PublicRelay,
         recording::{recorder, selection::Selection},
         results::{pair_result::PairResult, recording_summary::LeftOut},
-        run::actors::Conditions,
+        run::{actors::Conditions, calibration::Calibration},
         search::{
             pairs::{Check, OUT_OF_TIME},
             replay_pass,
@@ -67,46 +67,14 @@ impl<'a> Check<'a> {
             .await;
         let replays =
             replays.unwrap_or_else(|| inconclusive(with_failure(OUT_OF_TIME, &selection)))?;
-        self.add_pairs(operations, &selection, &replays);
+        for (cast, round, calibration) in plan(context.project, &selection, &replays) {
+            self.add(cast, round, Some(calibration));
+        }
         let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
         selection.summary.checked = checked.map(|(selected, _)| selected.name.clone()).collect();
         self.result.recording = Some(selection.summary);
+        self.saved_requests = selection.saved;
         Ok(())
-    }
-
-    fn add_pairs(&mut self, operations: &'a [Operation], selection: &Selection, replays: &[bool]) {
-        let project = self.context.project;
-        let calibration = |index: usize| selection.selected[index].calibration.clone();
-        let mut indexes: Vec<usize> = (0..replays.len()).filter(|index| replays[*index]).collect();
-        // A `GET` that writes mostly does so in passing.
-        indexes.sort_by_key(|index| selection.selected[*index].request.method.is_safe());
-        for index in indexes {
-            self.add(Cast::pair(project, [&operations[index]; 2]), 0, Some(calibration(index)));
-        }
-        let with_partner =
-            (0..replays.len()).filter(|index| selection.selected[*index].partner.is_some());
-        for (index, partner) in
-            with_partner.zip(&operations[replays.len()..]).filter(|(index, _)| replays[*index])
-        {
-            self.add(
-                Cast::pair(project, [&operations[index], partner]),
-                0,
-                Some(calibration(index)),
-            );
-        }
-        // Both run in the state before the first of the two.
-        for [earlier, later] in
-            selection.pairs().into_iter().filter(|pair| pair.iter().all(|index| replays[*index]))
-        {
-            for pair in [[later, earlier], [earlier, later]] {
-                let cast = Cast::pair(project, pair.map(|index| &operations[index]));
-                self.add(
-                    cast,
-                    SHARED_ROW_ROUND,
-                    Some(calibration(earlier).with(&calibration(later))),
-                );
-            }
-        }
     }
 
     /// Restarts the application, and keeps only the pairs that have failed, to search them again.
@@ -145,8 +113,39 @@ impl<'a> Check<'a> {
     }
 }
 
+/// The pairs to check, each with the round of its first turn. `replays` says which requests replay.
+pub(super) fn plan<'a>(
+    project: &'a Project,
+    selection: &Selection,
+    replays: &[bool],
+) -> Vec<(Cast<'a>, usize, Calibration)> {
+    let cast =
+        |pair: [usize; 2]| Cast::pair(project, pair.map(|index| &project.operations()[index]));
+    let calibration = |index: usize| selection.selected[index].calibration.clone();
+    let mut indexes: Vec<usize> = (0..replays.len()).filter(|index| replays[*index]).collect();
+    // A `GET` that writes mostly does so in passing.
+    indexes.sort_by_key(|index| selection.selected[*index].request.method.is_safe());
+    let mut pairs =
+        Vec::from_iter(indexes.into_iter().map(|index| (cast([index; 2]), 0, calibration(index))));
+    let with_partner =
+        (0..replays.len()).filter(|index| selection.selected[*index].partner.is_some());
+    for (index, partner) in with_partner.zip(replays.len()..).filter(|(index, _)| replays[*index]) {
+        pairs.push((cast([index, partner]), 0, calibration(index)));
+    }
+    // Both run in the state before the first of the two.
+    for [earlier, later] in
+        selection.pairs().into_iter().filter(|pair| pair.iter().all(|index| replays[*index]))
+    {
+        for pair in [[later, earlier], [earlier, later]] {
+            let calibration = calibration(earlier).with(&calibration(later));
+            pairs.push((cast(pair), SHARED_ROW_ROUND, calibration));
+        }
+    }
+    pairs
+}
+
 /// The selected requests in their order, and then those of the second buyer.
-fn operations(selection: &Selection) -> Vec<Operation> {
+pub(super) fn operations(selection: &Selection) -> Vec<Operation> {
     let own = selection.selected.iter().map(|selected| (selected.name.clone(), &selected.request));
     let partners = selection
         .selected
