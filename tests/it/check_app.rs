@@ -22,6 +22,7 @@ mod requests;
 mod run_counts;
 mod safety;
 mod search;
+mod secrets;
 mod symptoms;
 mod transparency;
 #[cfg(target_os = "linux")]

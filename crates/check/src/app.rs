@@ -96,7 +96,8 @@ pub fn check<'a>(
     stop: &'a CancellationToken,
     listener: &'a Listener<'a>,
 ) -> LocalBoxFuture<'a, Result<AppReport, String>> {
-    Box::pin(with_outside_servers(project, stop, listener).map_err(|Inconclusive(reason)| reason))
+    let masked = |Inconclusive(reason)| project.secrets.mask_message(&reason);
+    Box::pin(with_outside_servers(project, stop, listener).map_err(masked))
 }
 
 /// Like [`check`], from the flags to a plain report.

@@ -13,7 +13,7 @@ pub(crate) mod rails_databases;
 pub(crate) mod recorded_request;
 mod request_body;
 pub(crate) mod request_template;
-mod secrets;
+pub(crate) mod secrets;
 pub(crate) mod server_url;
 pub(crate) mod settings;
 pub(crate) mod stub_reply;

@@ -12,6 +12,7 @@ mod postgres;
 mod postgres_messages;
 pub(crate) mod public_relay;
 mod redis;
+mod secret_scan;
 mod session;
 mod session_settings;
 mod smtp;

@@ -209,11 +209,12 @@ pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
     for (place, finding) in
         result.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted)
     {
+        let fingerprint = finding.fingerprint.masked(&result.project.secrets);
         let is_known = result.project.accepted_entry(&finding.fingerprint).is_some()
-            || new.iter().any(|(other, _)| other.covers(&finding.fingerprint));
+            || new.iter().any(|(other, _)| other.covers(&fingerprint));
         if !is_known {
             let title = finding_title::headline(finding, &result.pairs[place.pair].baseline.cast);
-            new.push((finding.fingerprint.clone(), result.project.mask(&title)));
+            new.push((fingerprint, title));
         }
     }
     if new.is_empty() { Ok(()) } else { accepted::add(&new) }

@@ -33,6 +33,7 @@ use crate::app::{
 /// Without an anomaly, the most steps of each actor that are shown.
 const SHOWN_MAX: usize = 3;
 
+#[derive(Clone)]
 pub(crate) struct Diagnosis {
     pub explanation: Option<Explanation>,
     /// The steps whose source lines matter.

@@ -6,7 +6,10 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::{
-    app::{model::verdict::Verdict, project::toml_text},
+    app::{
+        model::verdict::Verdict,
+        project::{secrets::Secrets, toml_text},
+    },
     engine::text::shorten,
 };
 
@@ -40,6 +43,17 @@ impl Fingerprint {
             && other.statements == self.statements
     }
 
+    /// As the file has it. The name of a Redis key or of an outside call may contain a secret.
+    pub(crate) fn masked(&self, secrets: &Secrets) -> Self {
+        let mask =
+            |texts: &BTreeSet<String>| texts.iter().map(|text| secrets.mask_output(text)).collect();
+        Self {
+            differences: mask(&self.differences),
+            statements: mask(&self.statements),
+            ..self.clone()
+        }
+    }
+
     /// Whether its operations come from `locklab.toml`. Unlike a route, such a name has no space.
     pub(crate) fn has_named_operations(&self) -> bool {
         self.operations.first().is_some_and(|name| !name.contains(' '))
@@ -51,6 +65,13 @@ pub(crate) struct AcceptedEntry {
     pub fingerprint: Fingerprint,
     pub reason: String,
     pub line: usize,
+}
+
+impl AcceptedEntry {
+    /// Earlier versions wrote their entries unmasked.
+    pub(crate) fn matches(&self, finding: &Fingerprint, secrets: &Secrets) -> bool {
+        self.fingerprint.covers(finding) || self.fingerprint.covers(&finding.masked(secrets))
+    }
 }
 
 #[derive(Deserialize)]
@@ -174,6 +195,20 @@ mod tests {
         assert!(entry.covers(&fingerprint(&["a.n"], &["SELECT a", "UPDATE a"])));
         assert!(!entry.covers(&fingerprint(&["a.m", "a.n"], &["SELECT a", "UPDATE a"])));
         assert!(!entry.covers(&fingerprint(&["a.n"], &["SELECT c", "UPDATE a"])));
+    }
+
+    #[test]
+    fn an_entry_matches_with_its_secrets_masked_or_not() {
+        let secrets = Secrets::default();
+        secrets.add_login("ann", "swordfish");
+        let finding = fingerprint(&["uses:swordfish"], &["redis GET uses:swordfish"]);
+        let masked = fingerprint(&["uses:***"], &["redis GET uses:***"]);
+        assert_eq!(finding.masked(&secrets), masked);
+        for written in [masked, finding.clone()] {
+            let entry = AcceptedEntry { fingerprint: written, reason: String::new(), line: 1 };
+            assert!(entry.matches(&finding, &secrets));
+            assert!(!entry.matches(&fingerprint(&["uses:all"], &["redis GET uses:all"]), &secrets));
+        }
     }
 
     #[test]

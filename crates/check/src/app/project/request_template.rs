@@ -7,6 +7,8 @@ use hyper::{Method, Request, body::Bytes, header, http};
 use percent_encoding::{AsciiSet, CONTROLS, utf8_percent_encode};
 use serde_json::Value;
 
+use crate::app::project::secrets::{Secrets, index::Priority};
+
 /// What a browser encodes in a URL.
 const UNSAFE: &AsciiSet = &CONTROLS.add(b' ').add(b'"').add(b'<').add(b'>').add(b'`');
 
@@ -96,6 +98,17 @@ impl RequestTemplate {
             }
         }
         request.body(Full::new(Bytes::from(body)))
+    }
+
+    /// Learns the secrets in the body of a request that was built with these values.
+    pub(crate) fn add_secrets<B>(
+        &self,
+        request: &Request<B>,
+        values: Placeholders<'_>,
+        secrets: &Secrets,
+    ) {
+        let body = self.body.as_ref().map(|body| body.text(values)).unwrap_or_default();
+        secrets.add_request(request.uri(), request.headers(), body.as_bytes(), Priority::High);
     }
 
     fn has_header(&self, name: &header::HeaderName) -> bool {

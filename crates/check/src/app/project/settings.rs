@@ -7,7 +7,6 @@ use std::{
     sync::{Arc, OnceLock},
 };
 
-use parking_lot::Mutex;
 use tokio::time::Duration;
 
 use crate::app::{
@@ -21,7 +20,8 @@ use crate::app::{
         accepted::{self, AcceptedEntry, Fingerprint},
         cli_flags::CheckAppArgs,
         operation::{Action, Operation},
-        secrets::Secrets,
+        recorded_request::RecordedRequest,
+        secrets::{Secrets, index::Priority},
         server_url::ServerUrl,
         stub_reply::StubReply,
         toml_file::{self, NAME, ProjectFile},
@@ -40,7 +40,15 @@ pub(crate) struct RecordingSettings {
     pub only: Vec<String>,
     /// Whether `locklab.toml` has operations, which a recording does not check.
     pub skips_operations: bool,
-    pub secrets: Mutex<Secrets>,
+    /// Shared with the project.
+    secrets: Secrets,
+}
+
+impl RecordingSettings {
+    pub(crate) fn add_secrets(&self, request: &RecordedRequest, is_checked: bool) {
+        let priority = if is_checked { Priority::High } else { Priority::Low };
+        self.secrets.add_request(&request.uri, &request.headers, &request.body, priority);
+    }
 }
 
 /// The application, its operations, and the limits of the search.
@@ -48,6 +56,7 @@ pub(crate) struct RecordingSettings {
 pub struct Project {
     pub(crate) db: Dialect,
     pub(crate) db_server: Option<ServerUrl>,
+    pub(crate) secrets: Secrets,
     pub(crate) isolation: Isolation,
     pub(crate) allowed_ports: BTreeSet<u16>,
     pub(crate) setup: OsString,
@@ -84,7 +93,8 @@ impl Project {
     /// # Errors
     /// The file is missing or invalid, or does not fit the flags. The text says how, for the user.
     pub fn load(args: &CheckAppArgs) -> Result<Self, String> {
-        let Sources { file, has_file, mut operations, recording } = sources(args)?;
+        let secrets = Secrets::default();
+        let Sources { file, has_file, mut operations, recording } = sources(args, &secrets)?;
         let replayed = args.replay.as_ref().and_then(|it| it.operations.as_ref());
         if recording.is_none() {
             select(&mut operations, replayed.map_or(&args.only[..], |names| &names[..]))?;
@@ -137,9 +147,14 @@ impl Project {
             Some(false) | None => Isolation::Off,
         };
         let ports = file.allow_ports.into_iter().map(u16::from);
+
+        if let Some(url) = &db_server {
+            secrets.add_login(&url.user, &url.password);
+        }
         Ok(Self {
             db: named_db.or(server_db).unwrap_or(args.db),
             db_server,
+            secrets,
             isolation,
             allowed_ports: ports.chain(args.allow_port.iter().copied()).collect(),
             setup,
@@ -180,13 +195,6 @@ impl Project {
         self.operations.get_or_init(|| operations)
     }
 
-    /// Hides the secrets of the recorded requests.
-    pub(crate) fn mask(&self, text: &str) -> String {
-        self.recording
-            .as_ref()
-            .map_or_else(|| text.to_owned(), |recording| recording.secrets.lock().mask(text))
-    }
-
     /// Whether a person makes the recording, and so must see its notices.
     #[doc(hidden)]
     #[must_use]
@@ -195,7 +203,7 @@ impl Project {
     }
 
     pub(crate) fn accepted_entry(&self, finding: &Fingerprint) -> Option<&AcceptedEntry> {
-        self.accepted.iter().find(|entry| entry.fingerprint.covers(finding))
+        self.accepted.iter().find(|entry| entry.matches(finding, &self.secrets))
     }
 
     pub(crate) fn severity(&self, verdict: Verdict) -> Severity {
@@ -211,7 +219,7 @@ struct Sources {
     recording: Option<RecordingSettings>,
 }
 
-fn sources(args: &CheckAppArgs) -> Result<Sources, String> {
+fn sources(args: &CheckAppArgs, secrets: &Secrets) -> Result<Sources, String> {
     let command = Some(args.command.clone()).filter(|words| !words.is_empty());
     let read = if command.is_some() && !args.record { None } else { toml_file::read()? };
     let has_file = read.is_some();
@@ -237,7 +245,7 @@ fn sources(args: &CheckAppArgs) -> Result<Sources, String> {
             is_lockstep: args.lockstep,
             only,
             skips_operations: !operations.is_empty(),
-            secrets: Mutex::default(),
+            secrets: secrets.clone(),
         };
         return Ok(Sources { file, has_file, operations: Vec::new(), recording: Some(recording) });
     }

@@ -22,6 +22,7 @@ use crate::app::{
         },
         step::{SessionId, Stage, Step, StepIndex, Tampering},
     },
+    project::secrets::Secrets,
     proxy::{cookie_jar::CookieJar, idle_log::IdleLog},
 };
 
@@ -130,11 +131,12 @@ pub(crate) struct Traffic {
     pub has_refused_plaintext: bool,
     /// What a client did that cannot be checked.
     pub violation: Option<String>,
+    secrets: Secrets,
 }
 
 /// Anyone may read the traffic, but only these methods change it. A step is *held*, *sent*,
 /// *answered* and *delivered*, in that order.
-#[derive(Clone, Default)]
+#[derive(Clone)]
 pub(crate) struct Gate(watch::Sender<Traffic>);
 
 /// Refers to a step or a request, and is void once its run has ended.
@@ -157,6 +159,15 @@ pub(super) enum Admission {
 }
 
 impl Gate {
+    pub(crate) fn new(secrets: Secrets) -> Self {
+        Self(watch::Sender::new(Traffic { secrets, ..Traffic::default() }))
+    }
+
+    /// Where the proxies note the secrets of the requests that they see.
+    pub(super) fn secrets(&self) -> Secrets {
+        self.borrow().secrets.clone()
+    }
+
     pub(crate) fn borrow(&self) -> watch::Ref<'_, Traffic> {
         self.0.borrow()
     }

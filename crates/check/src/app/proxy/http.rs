@@ -22,7 +22,8 @@ use crate::{
             exchange::{BODY_MAX, Exchange},
             ids::Slot,
         },
-        proxy::{gate::Gate, session::Session},
+        project::secrets::index::Priority,
+        proxy::{gate::Gate, secret_scan, session::Session},
     },
     engine::{resp::Closed, text::shorten},
 };
@@ -41,6 +42,7 @@ pub(super) async fn relay(
             replace_address(request.headers_mut(), name, own, app);
         }
         let client_side = upgrade::on(&mut request);
+        let request = secret_scan::attach(request, session.gate.secrets());
         let mut response = send(session.gate.clone(), slot, app, request).await?;
         if response.status() == StatusCode::SWITCHING_PROTOCOLS {
             tokio::spawn(tunnel(client_side, upgrade::on(&mut response)));
@@ -110,6 +112,7 @@ where
     }
     let is_upgrade = headers.contains_key(header::UPGRADE);
     add_cookies(&gate, slot, &path, headers);
+    gate.secrets().add_request(request.uri(), request.headers(), &[], Priority::Low);
     let line = shorten(&format!("{} {}", request.method(), request.uri()), 200);
     let exchange = Exchange {
         slot,

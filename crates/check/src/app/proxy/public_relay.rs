@@ -21,6 +21,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::app::{
     model::ids::Slot,
+    project::secrets::index::Priority,
     proxy::{gate::Gate, http, socket_owner},
 };
 
@@ -134,6 +135,7 @@ impl Route {
             };
         }
         if is_static_or_stream(&request) {
+            self.gate.secrets().add_request(request.uri(), request.headers(), &[], Priority::Low);
             return pass(self.apps[0], request, self.ended.clone()).await;
         }
         let (reply, response) = oneshot::channel();

@@ -25,14 +25,17 @@ use crate::{
             statement::{parsed::Statement, reply::Reply},
             step::{REJECTION, Tampering},
         },
-        project::stub_reply::StubReply,
+        project::{
+            secrets::{MASK, fields::is_secret_name, index::Priority},
+            stub_reply::StubReply,
+        },
         proxy::{session::Session, socket::MESSAGE_MAX},
     },
     engine::{resp::Closed, text::shorten},
 };
 
 /// Parts of the names of parameters whose values are not displayed.
-const SECRET_WORDS: [&str; 5] = ["secret", "password", "token", "api_key", "apikey"];
+
 const ID_PREFIX: &str = "stub_";
 const CREDENTIAL_HEADERS: [&str; 3] = ["authorization", "x-api-key", "api-key"];
 const KEY_HEADERS: [&str; 3] = ["idempotency-key", "x-idempotency-key", "paypal-request-id"];
@@ -70,6 +73,7 @@ async fn answer(
             return Err(Closed::Disconnected);
         }
     };
+    session.gate.secrets().add_request(&head.uri, &head.headers, &body, Priority::Low);
     let path = head.uri.path();
     let name = format!("{} {}", head.method, generalized(path));
     let header = |name: &str| head.headers.get(name).and_then(|it| it.to_str().ok());
@@ -139,8 +143,10 @@ fn add(parameters: &mut Map<String, Value>, name: String, value: Value) {
 /// The parameters of a call for display. Commands inherit the user's real credentials.
 fn masked(parameters: &Map<String, Value>) -> String {
     let parameter = |(name, value): (&String, &Value)| {
-        let is_secret = SECRET_WORDS.iter().any(|it| name.to_lowercase().contains(it));
-        format!("{name}={}", if is_secret { "***".to_owned() } else { masked_value(value) })
+        format!(
+            "{name}={}",
+            if is_secret_name(name) { MASK.to_owned() } else { masked_value(value) }
+        )
     };
     parameters.iter().map(parameter).collect::<Vec<_>>().join(" ")
 }

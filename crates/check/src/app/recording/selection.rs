@@ -155,7 +155,7 @@ impl Selection {
         keep_checkpoint: impl FnOnce() -> CheckpointId,
     ) -> Option<String> {
         let is_selected = self.consider(&mut observed, &settings.only);
-        settings.secrets.lock().add(&observed.request, is_selected);
+        settings.add_secrets(&observed.request, is_selected);
         is_selected.then(|| {
             observed.request.checkpoint = keep_checkpoint();
             self.add(observed)
@@ -241,7 +241,7 @@ impl Selection {
         settings: &RecordingSettings,
         is_wanted: bool,
     ) {
-        settings.secrets.lock().add(&request, is_wanted);
+        settings.add_secrets(&request, is_wanted);
         self.summary.requests += 1;
         let route = self.routes.of(&request, &run.steps);
         self.routes.learn(&request, &run.state.changes);

@@ -18,14 +18,13 @@ use crate::app::{
         gravity::{Gravity, Tier},
     },
     model::{
-        login::Login,
         step::StepIndex,
         verdict::{Severity, Verdict},
     },
     project::cast::Cast,
     report::{
         content::{DependencyContent, FindingContent, Fix, FixStatus},
-        finding_title,
+        finding_title, masking,
         transcript::Transcript,
     },
     results::finding::{Finding, FollowUp},
@@ -43,7 +42,8 @@ const STAGES: [&str; 5] = [
     "canceled cancelled closed complete completed delivered done finished fulfilled refunded shipped",
 ];
 
-pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> FindingContent {
+pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
+    let finding = &masking::finding(finding, cast.project);
     let Finding { harm, run, diagnosis, follow_up: FollowUp { sources, .. }, .. } = finding;
     let differences = finding_title::differences(finding);
     let transcript = Transcript::new(finding);
@@ -81,7 +81,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>, login: &Login) -> Find
         excerpts: if harm.verdict == Verdict::Order {
             Vec::new()
         } else {
-            finding_title::evidence(run, cast, login)
+            finding_title::evidence(run, cast)
         },
         actors: transcript.actors(cast),
         conflict,

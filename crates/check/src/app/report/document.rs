@@ -30,7 +30,7 @@ pub struct AppReport {
 impl AppReport {
     pub(crate) fn of(check: &CheckResult<'_>) -> Self {
         let mut content = headline::content(check);
-        masking::mask(&mut content, check.project);
+        masking::messages(&mut content, &check.project.secrets);
         let versions =
             [check.project.db.into(), "redis"].into_iter().zip(check.testbed.versions.clone());
         let report = Report {
@@ -76,7 +76,8 @@ impl AppReport {
 }
 
 pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
-    let reason = &project.map_or_else(|| reason.to_owned(), |project| project.mask(reason));
+    let reason =
+        &project.map_or_else(|| reason.to_owned(), |project| project.secrets.mask_message(reason));
     let mut content = Content {
         result: Conclusion::Inconclusive,
         headline: "Inconclusive. The application cannot be checked.".to_owned(),
@@ -89,7 +90,7 @@ pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
         caveats: Caveats::default(),
         facts: project.map(scope::commands).unwrap_or_default(),
     };
-    project.into_iter().for_each(|project| masking::mask(&mut content, project));
+    project.into_iter().for_each(|project| masking::messages(&mut content, &project.secrets));
     let parts = json_parts::unchecked(project, reason, &content.facts);
     let report = Report { answer: Some(content.headline.clone()), parts, ..Report::new(NAME) };
     AppReport { report, content, shows_details: false }

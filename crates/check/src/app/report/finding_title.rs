@@ -14,12 +14,14 @@ use crate::{
         },
         model::{
             ids::Role,
-            login::Login,
             plan::FaultKind,
             verdict::{Severity, Verdict},
         },
         project::cast::Cast,
-        report::content::{DifferenceContent, Excerpt},
+        report::{
+            content::{DifferenceContent, Excerpt},
+            masking,
+        },
         results::finding::Finding,
     },
     engine::text::{list, shorten},
@@ -85,6 +87,8 @@ fn describe(difference: &Difference, contrast: &str) -> String {
         DifferenceKind::Changed { cells } => {
             let cell = |cell: &Cell| {
                 let [value, serial] = excerpts(&cell.value, &cell.serial_value);
+                // Masks can make them equal.
+                let serial = if serial == value { "another value" } else { &serial };
                 let Cell { column, path, .. } = cell;
                 let place = match difference.source {
                     Source::Table if row.is_empty() => format!("{name}.{column}{path}"),
@@ -232,11 +236,12 @@ pub(super) fn title(
 
 /// The title of a finding on its own.
 pub(crate) fn headline(finding: &Finding, cast: &Cast<'_>) -> String {
+    let finding = &masking::harm(finding, &cast.project.secrets);
     title(finding, cast, &differences(finding))
 }
 
 /// The rows that violate an invariant, and the output of each operation that failed.
-pub(super) fn evidence(run: &Run, cast: &Cast<'_>, login: &Login) -> Vec<Excerpt> {
+pub(super) fn evidence(run: &Run, cast: &Cast<'_>) -> Vec<Excerpt> {
     let mut excerpts = Vec::new();
     if let Some(violation) = &run.outcome.violation {
         let row = |row: &Vec<Option<String>>| {
@@ -261,7 +266,7 @@ pub(super) fn evidence(run: &Run, cast: &Cast<'_>, login: &Login) -> Vec<Excerpt
             .into_iter()
             .flat_map(str::lines)
             .filter(|it| !it.trim().is_empty())
-            .map(|it| shorten(&login.mask(it), 300))
+            .map(|it| shorten(it, 300))
             .collect();
         lines.drain(..lines.len().saturating_sub(OUTPUT_LINES_MAX));
         lines.extend(exchange.map(|it| it.describe()));

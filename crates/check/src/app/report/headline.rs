@@ -114,7 +114,7 @@ fn doubts(pairs: &[PairContent]) -> Vec<String> {
 fn merged(check: &CheckResult<'_>, cause: &[(Place, &Finding)]) -> FindingContent {
     let cast = |place: &Place| &check.pairs[place.pair].baseline.cast;
     let (place, first) = &cause[0];
-    let mut content = advice::finding(first, cast(place), &check.testbed.login);
+    let mut content = advice::finding(first, cast(place));
     let mut subjects = first.harm.subjects();
     for (place, finding) in &cause[1..] {
         let names = cast(place).names().filter(|names| !content.pairs.contains(names));

@@ -9,7 +9,7 @@ use crate::app::{
     project::settings::Project,
     report::{
         content::{Conclusion, Content, Fact, FindingContent, FixStatus, Line},
-        finding_title,
+        finding_title, masking,
     },
     results::{check_result::CheckResult, finding::Finding},
 };
@@ -37,7 +37,11 @@ pub(super) fn of(check: &CheckResult<'_>, content: &Content) -> Vec<Part> {
         _ => {}
     }
     let mut parts = vec![verdict];
-    parts.extend(failures.into_iter().map(|(finding, content)| failure(finding, content)));
+    parts.extend(
+        failures
+            .into_iter()
+            .map(|(finding, content)| failure(&masking::finding(finding, project), content)),
+    );
     parts.push(scope(Some(project), &content.facts));
     parts
 }
@@ -159,8 +163,9 @@ fn scope(project: Option<&Project>, facts: &[Fact]) -> Part {
     let rows = facts.iter().map(|it| vec![it.name.to_owned(), it.text.clone()]);
     let mut part = Part::new("Scope");
     part.table("What was checked", &["property", "value"], rows.collect());
-    let command = project
-        .and_then(|project| Some(project.mask(&project.operations().first()?.action.display())));
+    let command = project.and_then(|project| {
+        Some(project.secrets.mask_message(&project.operations().first()?.action.display()))
+    });
     part.evidence.push(json!({ "command": command.unwrap_or_default() }));
     part
 }

@@ -8,7 +8,6 @@ use crate::app::{
     judge::{gravity::Tier, success},
     model::{
         coverage::Shard,
-        login::Login,
         verdict::{Severity, Verdict},
     },
     project::{accepted::AcceptedEntry, cast::Cast, operation::Operation, settings::Project},
@@ -50,9 +49,9 @@ impl CheckResult<'_> {
         let name =
             operation.name.as_ref().map_or("the operation".to_owned(), |name| format!("`{name}`"));
         let response = self
-            .testbed
-            .login
-            .mask(&last_response.filter(|_| self.project.replay.is_none())?.describe());
+            .project
+            .secrets
+            .mask_output(&last_response.filter(|_| self.project.replay.is_none())?.describe());
         let (problem, advice) = match operation.success {
             Some(_) => (
                 "never got the response that `success` describes",
@@ -122,7 +121,7 @@ impl CheckResult<'_> {
                 && !self.unchecked.iter().any(|(cast, _)| is_own(cast))
                 && !findings
                     .iter()
-                    .any(|(_, finding)| entry.fingerprint.covers(&finding.fingerprint))
+                    .any(|(_, finding)| entry.matches(&finding.fingerprint, &project.secrets))
         };
         project
             .accepted
@@ -158,6 +157,4 @@ pub(crate) struct TestbedFacts {
     pub is_isolated: bool,
     /// The connections that isolation has refused, and how to allow them.
     pub refusals: Option<String>,
-    #[serde(skip)]
-    pub login: Login,
 }

@@ -25,6 +25,7 @@ use crate::app::{
     project::accepted::Fingerprint,
 };
 
+#[derive(Clone)]
 pub(crate) struct Finding {
     pub harm: Harm,
     pub severity: Severity,

@@ -339,14 +339,15 @@ impl<'a> Runner<'a> {
         let output = ending
             .map(|it| format!("{}\n{}", it.stdout.trim(), it.stderr.trim()))
             .unwrap_or_default();
-        let output = self.testbed.commands.environment.login.mask(&output);
+        let output = self.testbed.context.project.secrets.mask_output(&output);
         let lines: Vec<String> =
             output.trim().lines().rev().take(25).map(|it| shorten(it, 300)).collect();
         if !lines.is_empty() {
             text += "\nOutput of the command:";
             lines.iter().rev().for_each(|line| text += &format!("\n  {line}"));
         } else if let Some(exchange) = run.exchanges_of(role).next_back() {
-            text += &format!("\n{}", exchange.describe());
+            let response = self.testbed.context.project.secrets.mask_output(&exchange.describe());
+            text += &format!("\n{response}");
         }
         Inconclusive(text)
     }

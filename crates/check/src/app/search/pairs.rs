@@ -141,7 +141,6 @@ impl<'a> Check<'a> {
             heartbeats: testbed.heartbeats.clone(),
             is_isolated: isolation::is_active(),
             refusals: refusals(),
-            login: testbed.commands.environment.login.clone(),
         };
         &self.result
     }

@@ -130,7 +130,7 @@ impl Commands<'_> {
                 .map(|it| format!("\n{it}.")),
         );
         for (name, process) in programs {
-            let output = self.environment.login.mask(&process.output());
+            let output = process.masked_output(|text| self.project.secrets.mask_output(text));
             if !output.is_empty() {
                 text += &format!("\nOutput of the {name}:\n  {}", output.replace('\n', "\n  "));
             }

@@ -54,7 +54,7 @@ impl<'a> Context<'a> {
 
     /// Prints a line that stays, unlike the progress.
     pub(crate) fn notify(&self, text: &str) {
-        (self.notice)(&self.project.mask(text));
+        (self.notice)(&self.project.secrets.mask_message(text));
     }
 
     pub(crate) fn progress(&self, step: impl Into<String>) {

@@ -147,7 +147,7 @@ impl<'a> Testbed<'a> {
         }
         let mut testbed = Self {
             context,
-            commands: Commands { project, environment, gate: Gate::default() },
+            commands: Commands { project, environment, gate: Gate::new(project.secrets.clone()) },
             stores: Vec::new(),
             redis,
             addresses: BTreeMap::new(),
@@ -309,6 +309,10 @@ impl<'a> Testbed<'a> {
         let mut catalog = Catalog { is_mutable: !self.has_undo_log, ..Catalog::default() };
         for store in &mut self.stores {
             store.describe(&mut catalog).await?;
+            for table in &store.tables {
+                let columns = table.columns.iter().map(|column| column.name.as_str());
+                self.context.project.secrets.add_names(columns.chain([table.name.as_str()]));
+            }
         }
         self.gate().set_catalog(catalog);
         Ok(())

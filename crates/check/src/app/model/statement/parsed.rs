@@ -13,7 +13,7 @@ use crate::{
             Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
             interior, releases_all_locks, target,
         },
-        sql_tokenizer::{Clauses, Sql, Word},
+        sql_tokenizer::{Clauses, Sql, Word, map_quoted},
     },
     engine::{
         redis_command::{self, Command},
@@ -135,6 +135,32 @@ impl Statement {
             Some(Source::Redis(command)) => Self::redis(command),
             Some(Source::Call { name, text }) => Self::call(name, text.clone()),
         }
+    }
+
+    /// Replaces the literals and the parameters in its texts for display, before those are shortened.
+    /// Returns false if it has no SQL to do that with.
+    pub(crate) fn map_displayed_values(
+        &mut self,
+        dialect: Dialect,
+        map: impl Fn(&str) -> String,
+    ) -> bool {
+        let source = match &self.source {
+            Some(Source::Part(whole, _)) => Some(&**whole),
+            source => source.as_ref(),
+        };
+        let Some(Source::Sql(batch)) = source else { return false };
+        let mapped = batch.iter().map(|(text, values)| {
+            let values = values.iter().map(|value| map_quoted(value, &map));
+            (Sql::parse(text, dialect).map_literals(&map), values.collect())
+        });
+        let mapped: Vec<Query> = mapped.collect();
+        if mapped != *batch {
+            let shown = Self::sql(&mapped, dialect, &Catalog::default());
+            self.text = shown.text;
+            self.compact_text = shown.compact_text;
+            self.full_text = shown.full_text;
+        }
+        true
     }
 
     /// Statements that a client sends at once.

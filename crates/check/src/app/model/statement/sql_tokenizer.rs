@@ -176,6 +176,18 @@ impl<'a> Sql<'a> {
         format!("{} {clause}{}", &self.source[..end], &self.source[end..])
     }
 
+    /// The source with each string literal and each number replaced. `map` gets no quotes.
+    pub(crate) fn map_literals(&self, map: impl Fn(&str) -> String) -> String {
+        let mut text = String::new();
+        let mut copied = 0;
+        for token in self.tokens.iter().filter(|token| token.value(&[]).is_some()) {
+            text += &self.source[copied..token.end - token.text.len()];
+            text += &map_quoted(token.text, &map);
+            copied = token.end;
+        }
+        text + &self.source[copied..]
+    }
+
     pub(crate) fn clauses(&self, parameters: &[String]) -> Clauses {
         let tokens = &self.tokens;
         let values = |tokens: &[Token<'_>]| {
@@ -292,6 +304,16 @@ impl<'a> Sql<'a> {
         let text = text.trim_end_matches([';', ' ']).replace(char::is_control, " ");
         shorten(&text, LINE_MAX)
     }
+}
+
+/// Replaces what is between the quotes of a literal, or all of it if it has none.
+pub(crate) fn map_quoted(literal: &str, map: impl Fn(&str) -> String) -> String {
+    let parts = ["'", "E'", "e'", "\""].into_iter().find_map(|open| {
+        let close = &open[open.len() - 1..];
+        Some((open, literal.strip_prefix(open)?.strip_suffix(close)?, close))
+    });
+    let (open, content, close) = parts.unwrap_or(("", literal, ""));
+    [open, &map(content), close].concat()
 }
 
 fn after<'a, 'b>(tokens: &'a [Token<'b>], keyword: &str) -> &'a [Token<'b>] {

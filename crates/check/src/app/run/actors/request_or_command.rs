@@ -43,14 +43,15 @@ impl Execution {
             Action::Recorded(request) => request.build(),
             Action::Request(template) => {
                 let token = identity.token.as_deref().unwrap_or_default();
-                template.build(Placeholders { buyer: identity.buyer, token }, app).map_err(
-                    |error| {
-                        Inconclusive(format!(
-                            "cannot send {}: {error}. Check the last line that `prepare` prints",
-                            action.display()
-                        ))
-                    },
-                )?
+                let values = Placeholders { buyer: identity.buyer, token };
+                let request = template.build(values, app).map_err(|error| {
+                    Inconclusive(format!(
+                        "cannot send {}: {error}. Check the last line that `prepare` prints",
+                        action.display()
+                    ))
+                })?;
+                template.add_secrets(&request, values, &commands.project.secrets);
+                request
             }
         };
         let has_succeeded = Arc::default();
