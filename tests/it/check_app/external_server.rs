@@ -57,3 +57,71 @@ async fn postgres_is_left_as_it_was_and_missing_privileges_are_named() {
 async fn exhaustive_mysql_is_left_as_it_was() {
     assert_untouched(&mysql::start_with_superuser(&[]).await.unwrap(), "SHOW DATABASES").await;
 }
+
+/// The exit code and the output of a check with these shell commands.
+async fn check(server: &Embedded, setup: &str, operation: &str) -> (i32, String) {
+    let mut command = check_app(r#"--budget 1 --setup "$SETUP" -- sh -c "$OPERATION""#);
+    command.env("LOCKLAB_DB_SERVER", server.url()).env("SETUP", setup).env("OPERATION", operation);
+    run(command).await
+}
+
+async fn assert_refused(server: &Embedded, setup: &str, operation: &str, cause: &str) {
+    let (code, output) = check(server, setup, operation).await;
+    assert!(code == 2 && output.contains(cause) && output.contains("DB_NAME"), "{setup}: {output}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn other_databases_are_protected_on_postgres() {
+    let server = postgres::start_with_superuser(&[]).await.unwrap();
+    sql(&server, "CREATE DATABASE shop").await;
+    sql(&server, "CREATE TABLE t AS SELECT 7 AS n; CREATE FUNCTION wipe() RETURNS void LANGUAGE sql AS 'DELETE FROM t'").await;
+    let inventory = "SELECT datname FROM pg_database ORDER BY 1; TABLE t";
+    let before = sql(&server, inventory).await;
+    let setup = "dropdb $DB_NAME && createdb $DB_NAME && createdb Extra-1 && psql -Xc 'CREATE TABLE t AS SELECT 0 AS n'";
+    let (code, output) = check(&server, setup, "psql -Xc 'UPDATE t SET n = n + 1'").await;
+    assert_eq!(code, 0, "{output}");
+    for (setup, cause) in [
+        (setup, "the application tried to use the database `shop`"),
+        ("dropdb shop || true", "the setup tried to drop the database `shop`"),
+        ("psql -X locklab -c 'DELETE FROM t'", "write to the database `locklab`"),
+        (
+            "psql -X locklab -c 'CREATE DATABASE extra' -c 'SELECT wipe()'",
+            "write to the database `locklab`",
+        ),
+    ] {
+        assert_refused(&server, setup, "psql -X shop -c 'CREATE TABLE t ()'", cause).await;
+    }
+    assert_eq!(sql(&server, inventory).await, before);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn other_databases_are_protected_on_mysql() {
+    let server = mysql::start_with_superuser(&[]).await.unwrap();
+    sql(&server, "CREATE DATABASE shop; CREATE DATABASE extra_undo; CREATE TABLE shop.t AS SELECT 7 AS n;\nDELIMITER //\nCREATE FUNCTION wipe() RETURNS int DETERMINISTIC BEGIN DELETE FROM shop.t; RETURN 1; END").await;
+    let inventory = "SHOW DATABASES; SELECT * FROM shop.t";
+    let before = sql(&server, inventory).await;
+    let client = |database: &str, sql: &str| {
+        format!("mariadb --no-defaults --skip-ssl -h $DB_HOST -u $DB_USER {database} -e \"{sql}\"")
+    };
+    let setup = client(
+        "locklab",
+        "SELECT 1; CREATE DATABASE extra; USE $DB_NAME; CREATE TABLE shop AS SELECT 0 AS n",
+    );
+    let (code, output) =
+        check(&server, &setup, &client("$DB_NAME", "UPDATE shop SET shop.n = shop.n + 1")).await;
+    assert_eq!(code, 0, "{output}");
+    for (setup, cause) in [
+        (setup, "the application tried to write to the database `shop`"),
+        (client("shop", "DELETE FROM t"), "the setup tried to use the database `shop`"),
+        (
+            client("", "CREATE DATABASE IF NOT EXISTS shop; USE shop; DROP TABLE t"),
+            "use the database `shop`",
+        ),
+        (client("locklab", "SELECT wipe()"), "write to the database `locklab`"),
+    ] {
+        assert_refused(&server, &setup, &client("$DB_NAME", "DELETE FROM shop.t"), cause).await;
+    }
+    assert_eq!(sql(&server, inventory).await, before);
+}

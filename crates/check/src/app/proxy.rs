@@ -2,6 +2,7 @@
 //! services. Each protocol has its own file.
 
 mod cookie_jar;
+pub(crate) mod database_guard;
 pub mod fuzzing;
 pub(crate) mod gate;
 pub(crate) mod http;

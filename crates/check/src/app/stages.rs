@@ -65,7 +65,8 @@ pub(super) async fn with_outside_servers(
         context.external = Some(ExternalServer::connect(url).await?);
     }
     let report = reap_after(async {
-        let report = attempt_until_done(&context, stop, listener, listeners).await;
+        let check = Box::pin(attempt_until_done(&context, stop, listener, listeners));
+        let report = unless_refused(context.external.as_ref(), check).await;
         // A second signal may exit while the servers stop. The commands are already killed.
         if stop.is_cancelled() { context.files.borrow_mut().close(report) } else { report }
     })
@@ -80,6 +81,19 @@ pub(super) async fn with_outside_servers(
         SavedCheck::Unchecked(reason.clone()).write(path)?;
     }
     report
+}
+
+/// Ends the check when a command tries another database, even if that command ignores the error.
+async fn unless_refused(
+    server: Option<&ExternalServer>,
+    check: impl Future<Output = Measured<AppReport>>,
+) -> Measured<AppReport> {
+    let Some(server) = server else { return check.await };
+    tokio::select! {
+        biased;
+        refusal = server.guard.refusal() => Err(refusal),
+        report = check => report,
+    }
 }
 
 /// Starts over, once, if the undo log turns out not to suffice.

@@ -23,7 +23,7 @@ use crate::app::{
         step::{SessionId, Stage, Step, StepIndex, Tampering},
     },
     project::secrets::Secrets,
-    proxy::{cookie_jar::CookieJar, idle_log::IdleLog},
+    proxy::{cookie_jar::CookieJar, database_guard::DatabaseGuard, idle_log::IdleLog},
 };
 
 /// The most statements of one run.
@@ -102,6 +102,8 @@ pub(crate) struct Traffic {
     pub catalog: Option<Arc<Catalog>>,
     /// The database server, which moves when it is restored from a copy.
     pub database: Option<SocketAddr>,
+    /// Present if that server is the user's.
+    pub(super) guard: Option<Arc<DatabaseGuard>>,
     /// Counts the runs. A step of an earlier run is no longer held.
     run: usize,
     /// Whether steps are only recorded, and pass at once.
@@ -436,6 +438,10 @@ impl Gate {
 impl Gate {
     pub(crate) fn set_database(&self, address: SocketAddr) {
         self.update(|traffic| traffic.database = Some(address));
+    }
+
+    pub(crate) fn set_guard(&self, guard: Arc<DatabaseGuard>) {
+        self.update(|traffic| traffic.guard = Some(guard));
     }
 
     pub(crate) fn set_catalog(&self, catalog: Catalog) {

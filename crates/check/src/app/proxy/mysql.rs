@@ -7,7 +7,7 @@ use crate::{
         model::{
             statement::{
                 dialect::Dialect,
-                parsed::Statement,
+                parsed::{Query, Statement},
                 reply::{Conflict, Reply},
                 sql_facts::{Interior, Kind, Verb},
                 sql_tokenizer::Sql,
@@ -15,12 +15,13 @@ use crate::{
             step::{REJECTION, SessionId, Tampering},
         },
         proxy::{
+            database_guard::{ConnectionGuard, Refusal},
             gate::Rewrite,
             mysql_packets as packets,
             mysql_packets::{
-                AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, EXECUTE, HEADER, IN_TRANSACTION,
-                MORE_RESULTS, MULTI_STATEMENTS, OK, QUERY, QUIT, Requests, Responses,
-                SEND_LONG_DATA, packet_length,
+                AUTOCOMMIT, CHANGE_USER, CLOSE, ERROR, EXECUTE, HEADER, IN_TRANSACTION, INIT_DB,
+                MORE_RESULTS, MULTI_STATEMENTS, OK, PREPARE, QUERY, QUIT, RESET_CONNECTION,
+                Requests, Responses, SEND_LONG_DATA, packet_length,
             },
             session::Session,
             socket::{Peer, SPLIT_MAX},
@@ -40,6 +41,9 @@ struct Relay<'a> {
     client: Peer,
     server: Peer,
     session: &'a mut Session,
+    guard: Option<ConnectionGuard>,
+    /// Whether Locklab has put the session in read-only mode.
+    is_read_only: bool,
     requests: Requests,
     /// The low byte of the server's status flags.
     status: u8,
@@ -60,6 +64,8 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
     let mut relay = Relay {
         client,
         server,
+        guard: session.guard(),
+        is_read_only: false,
         session,
         requests: Requests::default(),
         status: AUTOCOMMIT,
@@ -113,6 +119,14 @@ impl Relay<'_> {
 
     /// Forwards packets both ways, until the server accepts or rejects the client.
     async fn authenticate(&mut self, login: &[u8]) -> Result<(), Closed> {
+        let database = packets::database(login, self.capabilities).unwrap_or_default();
+        if let Some(guard) = &mut self.guard
+            && let Err(refusal) = guard.enter(&database).await
+        {
+            self.sequence = login[HEADER - 1].wrapping_add(1);
+            return self.refuse(refusal).await;
+        }
+        self.is_read_only = false;
         self.session.settings.add_login(packets::user(login));
         self.server.send(login).await;
         loop {
@@ -133,6 +147,32 @@ impl Relay<'_> {
         Ok(())
     }
 
+    async fn refuse(&mut self, Refusal(reason): Refusal) -> Result<(), Closed> {
+        self.client.send(&packets::access_denied(&reason, self.sequence)).await;
+        Err(Closed::Disconnected)
+    }
+
+    /// Checks a command with the guard, and puts the session in the mode that it needs.
+    async fn admit(&mut self, request: &[u8], executed: Option<&Query>) -> Result<(), Closed> {
+        let Some(guard) = &mut self.guard else { return Ok(()) };
+        let needs_read_only = match (request[HEADER], executed) {
+            (INIT_DB, _) => guard.enter(&packets::argument(request)).await.map(|()| false),
+            (QUERY | PREPARE, _) => guard.check(&packets::argument(request)).await,
+            (EXECUTE, Some((sql, _))) => guard.check(sql).await,
+            (RESET_CONNECTION, _) => Ok(false),
+            _ => return Ok(()),
+        };
+        match needs_read_only {
+            Err(refusal) => self.refuse(refusal).await,
+            Ok(is_read_only) if is_read_only == self.is_read_only => Ok(()),
+            Ok(is_read_only) => {
+                self.is_read_only = is_read_only;
+                let mode = if is_read_only { "ONLY" } else { "WRITE" };
+                self.run_unseen(&format!("SET SESSION TRANSACTION READ {mode}")).await.map(drop)
+            }
+        }
+    }
+
     async fn forward(&mut self, command: u8, mut request: Vec<u8>) -> Result<(), Closed> {
         let rewrite = |text| self.session.rewritten(text, Dialect::Mysql);
         if let Some(text) = packets::text(&request).and_then(rewrite) {
@@ -141,6 +181,7 @@ impl Relay<'_> {
         self.sequence = 0;
         packets::renumber(&mut request, &mut self.sequence);
         let batch = Vec::from_iter(self.requests.read(&request[HEADER..]));
+        self.admit(&request, batch.first()).await?;
         let mut statement = self.session.parse(&batch, Dialect::Mysql);
         let is_script = statement.as_ref().is_some_and(|it| it.interior == Interior::Closed)
             && command == QUERY
@@ -256,6 +297,9 @@ impl Relay<'_> {
         while !is_last {
             let mut response = self.server.next(packet_length).await?;
             is_last = responses.read(&response[HEADER..]);
+            if let Some(guard) = self.guard.as_mut().filter(|_| responses.reply.is_error()) {
+                guard.record_error(packets::is_read_only_violation(&response));
+            }
             if let Some((status, at)) = responses.status.take() {
                 self.status = status;
                 response[HEADER + at] = status & !flags.cleared | flags.set;

@@ -10,6 +10,10 @@ pub(super) const HEADER: usize = 4;
 /// A packet of this length is continued by the next one.
 const CONTINUED: usize = 0xff_ffff;
 
+const CONNECT_WITH_DB: u32 = 1 << 3;
+/// With either, a length precedes the password's hash.
+const SECURE_CONNECTION: u32 = 1 << 15;
+const LENGTH_ENCODED_HASH: u32 = 1 << 21;
 /// `CLIENT_SSL`.
 const TLS: u32 = 1 << 11;
 /// The capabilities that change the framing: compression, TLS, `DEPRECATE_EOF`, optional metadata,
@@ -25,15 +29,17 @@ pub(super) const MORE_RESULTS: u8 = 0x08;
 const HAS_CURSOR: u8 = 0x40;
 
 pub(super) const QUIT: u8 = 0x01;
+pub(super) const INIT_DB: u8 = 0x02;
 pub(super) const QUERY: u8 = 0x03;
 const FIELD_LIST: u8 = 0x04;
 const STATISTICS: u8 = 0x09;
 pub(super) const CHANGE_USER: u8 = 0x11;
-const PREPARE: u8 = 0x16;
+pub(super) const PREPARE: u8 = 0x16;
 pub(super) const EXECUTE: u8 = 0x17;
 pub(super) const SEND_LONG_DATA: u8 = 0x18;
 pub(super) const CLOSE: u8 = 0x19;
 const FETCH: u8 = 0x1c;
+pub(super) const RESET_CONNECTION: u8 = 0x1f;
 
 pub(super) const OK: u8 = 0x00;
 const NULL: u8 = 0xfb;
@@ -101,6 +107,44 @@ pub(super) fn user(packet: &[u8]) -> Option<&[u8]> {
     packet.get(HEADER + start..)?.split(|byte| *byte == 0).next()
 }
 
+/// The database in a login, or in a `COM_CHANGE_USER`.
+pub(super) fn database(packet: &[u8], capabilities: u32) -> Option<String> {
+    let is_login = *packet.get(HEADER - 1)? != 0;
+    if is_login && capabilities & CONNECT_WITH_DB == 0 {
+        return None;
+    }
+    let mut fields = Fields(packet.get(HEADER + if is_login { 32 } else { 1 }..)?);
+    fields.terminated_bytes()?;
+    if is_login && capabilities & LENGTH_ENCODED_HASH != 0 {
+        fields.encoded_bytes()?;
+    } else if capabilities & SECURE_CONNECTION != 0 {
+        let length = fields.int(1)?;
+        fields.bytes(length as usize)?;
+    } else {
+        fields.terminated_bytes()?;
+    }
+    Some(String::from_utf8_lossy(fields.terminated_bytes().unwrap_or(fields.0)).into_owned())
+}
+
+/// What follows the code of a command, without the headers of its continuations.
+pub(super) fn argument(request: &[u8]) -> String {
+    let parts: Vec<&[u8]> =
+        request.chunks(HEADER + CONTINUED).map(|part| &part[HEADER..]).collect();
+    String::from_utf8_lossy(parts.concat().get(1..).unwrap_or_default()).into_owned()
+}
+
+/// `ER_DBACCESS_DENIED_ERROR`.
+pub(super) fn access_denied(text: &str, sequence: u8) -> Vec<u8> {
+    let mut packet = command(ERROR, &format!("\x14\x04#42000{text}"));
+    packet[HEADER - 1] = sequence;
+    packet
+}
+
+/// Whether an error packet has the SQLSTATE of a write in a read-only transaction.
+pub(super) fn is_read_only_violation(packet: &[u8]) -> bool {
+    packet.get(HEADER + 3..).is_some_and(|state| state.starts_with(b"#25006"))
+}
+
 struct Fields<'a>(&'a [u8]);
 
 impl<'a> Fields<'a> {
@@ -110,6 +154,11 @@ impl<'a> Fields<'a> {
 
     fn int(&mut self, length: usize) -> Option<u64> {
         Some(self.bytes(length)?.iter().rfold(0, |sum, byte| (sum << 8) | u64::from(*byte)))
+    }
+
+    fn terminated_bytes(&mut self) -> Option<&'a [u8]> {
+        let length = self.0.iter().position(|byte| *byte == 0)?;
+        self.bytes(length + 1)?.get(..length)
     }
 
     fn encoded_int(&mut self) -> Option<u64> {
@@ -395,6 +444,16 @@ mod tests {
         assert_eq!(user(&login), Some(&b"ann"[..]));
         assert_eq!(user(b"\x07\0\0\0\x11bob\0\x01x"), Some(&b"bob"[..]));
         assert_eq!(user(&login[..20]), None);
+    }
+
+    #[test]
+    fn a_login_and_a_change_of_user_name_the_database() {
+        let login = [b"\x26\0\0\x01", &[0; 32][..], b"ann\0\x02\0xshop\0plugin\0"].concat();
+        for length in [SECURE_CONNECTION, LENGTH_ENCODED_HASH] {
+            assert_eq!(database(&login, length | CONNECT_WITH_DB).unwrap(), "shop");
+            assert_eq!(database(&login, length), None);
+        }
+        assert_eq!(database(b"\x0c\0\0\0\x11bob\0\x01xshop\0", SECURE_CONNECTION).unwrap(), "shop");
     }
 
     #[test]

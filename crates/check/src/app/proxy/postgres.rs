@@ -15,6 +15,7 @@ use crate::{
             step::{REJECTION, SessionId, Tampering},
         },
         proxy::{
+            database_guard::{ConnectionGuard, Refusal},
             gate::Rewrite,
             postgres_messages as messages,
             postgres_messages::{
@@ -52,6 +53,9 @@ struct Relay<'a> {
     client: Peer,
     server: Peer,
     session: &'a mut Session,
+    guard: Option<ConnectionGuard>,
+    /// Whether a read-only session may write at present, to create or drop a database.
+    is_unlocked: bool,
     /// After an error, the server discards messages until `Sync`.
     is_discarding: bool,
     in_transaction: bool,
@@ -67,6 +71,8 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
     let mut relay = Relay {
         client,
         server,
+        guard: session.guard(),
+        is_unlocked: false,
         session,
         is_discarding: false,
         in_transaction: false,
@@ -89,7 +95,14 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         };
         let rewrite = |text: &[u8]| relay.session.rewritten(text, Dialect::Postgres);
         let request = messages::with_text(&request, rewrite).unwrap_or(request);
-        pipeline.batch.extend(requests.read(&request));
+        let executed = requests.read(&request);
+        // `Requests` remembers only so many texts, so a statement is also checked when it is parsed.
+        if relay.guard.is_some()
+            && let Some(text) = messages::parsed_text(&request)
+        {
+            relay.check(&text).await?;
+        }
+        pipeline.batch.extend(executed);
         match request[0] {
             b'Q' | b'F' | b'S' | b'H' => relay.forward(&mem::take(&mut pipeline), &request).await?,
             b'X' => return Ok(()),
@@ -122,7 +135,15 @@ impl Relay<'_> {
             self.session.gate.record_refused_plaintext();
             return Ok(());
         }
-        let startup = startup?;
+        let mut startup = startup?;
+        if let Some((guard, name)) = self.guard.as_mut().zip(messages::startup_database(&startup)) {
+            if let Err(refusal) = guard.enter(&name).await {
+                return self.refuse(refusal).await;
+            }
+            if guard.is_read_only() {
+                startup = messages::read_only_startup(&startup);
+            }
+        }
         self.session.settings.add_login(messages::startup_parameters(&startup));
         self.server.send(&startup).await;
         loop {
@@ -149,9 +170,43 @@ impl Relay<'_> {
         }
     }
 
+    async fn refuse<T>(&mut self, Refusal(reason): Refusal) -> Result<T, Closed> {
+        self.client.send(&messages::fatal_error(&reason)).await;
+        Err(Closed::Disconnected)
+    }
+
+    /// Returns whether a read-only session must be unlocked for this SQL.
+    async fn check(&mut self, sql: &str) -> Result<bool, Closed> {
+        let Some(guard) = &mut self.guard else { return Ok(false) };
+        match guard.check(sql).await {
+            Ok(stays_read_only) => Ok(guard.is_read_only() && !stays_read_only),
+            Err(refusal) => self.refuse(refusal).await,
+        }
+    }
+
+    /// Checks statements with the guard, and puts the session in the mode that they need.
+    async fn admit(&mut self, batch: &[Query]) -> Result<(), Closed> {
+        let mut unlocks = false;
+        for (sql, _) in batch {
+            unlocks |= self.check(sql).await?;
+        }
+        if unlocks != self.is_unlocked
+            && !batch.is_empty()
+            && !self.in_transaction
+            && !self.is_discarding
+        {
+            self.is_unlocked = unlocks;
+            let set =
+                messages::execute(&format!("SET default_transaction_read_only = {}", !unlocks));
+            self.exchange(&[set, message(b'S', b"")].concat(), Until::Sync, b"123CSZ").await?;
+        }
+        Ok(())
+    }
+
     /// Forwards a pipeline and the message that ends it.
     async fn forward(&mut self, pipeline: &Pipeline, last: &[u8]) -> Result<(), Closed> {
         let Pipeline { bytes, batch, .. } = pipeline;
+        self.admit(batch).await?;
         let until = match last[0] {
             b'S' => Until::Sync,
             b'H' if batch.is_empty() || self.is_discarding => {
@@ -431,7 +486,12 @@ impl Relay<'_> {
 
     fn track(&mut self, response: &[u8]) {
         match response[0] {
-            b'E' => self.is_discarding = true,
+            b'E' => {
+                self.is_discarding = true;
+                if let Some(guard) = &mut self.guard {
+                    guard.record_error(messages::is_read_only_violation(response));
+                }
+            }
             b'Z' => {
                 self.is_discarding = false;
                 self.status = response.last().copied().unwrap_or_default();

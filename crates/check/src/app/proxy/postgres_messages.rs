@@ -38,6 +38,30 @@ pub(super) fn startup_parameters(message: &[u8]) -> BTreeMap<String, String> {
         .collect()
 }
 
+/// The database of a `StartupMessage`, which defaults to the user's name.
+pub(super) fn startup_database(message: &[u8]) -> Option<String> {
+    let mut parameters = startup_parameters(message);
+    parameters.remove("database").filter(|name| !name.is_empty()).or(parameters.remove("user"))
+}
+
+/// A `StartupMessage` for a session in read-only mode. Unlike `SET`, that survives `RESET ALL`.
+pub(super) fn read_only_startup(message: &[u8]) -> Vec<u8> {
+    let parameters = message.get(4..message.len() - 1).unwrap_or_default();
+    let body = [parameters, b"default_transaction_read_only\0on\0\0"].concat();
+    [&(body.len() as u32 + 4).to_be_bytes()[..], &body].concat()
+}
+
+/// An `ErrorResponse` that ends the connection, with the code `insufficient_privilege`.
+pub(super) fn fatal_error(text: &str) -> Vec<u8> {
+    message(b'E', format!("SFATAL\0VFATAL\0C42501\0M{text}\0\0").as_bytes())
+}
+
+/// Whether an `ErrorResponse` has the code `read_only_sql_transaction`.
+pub(super) fn is_read_only_violation(message: &[u8]) -> bool {
+    let mut fields = Fields::of(message);
+    iter::from_fn(|| fields.string()).any(|field| field == "C25006")
+}
+
 pub(super) fn message(tag: u8, body: &[u8]) -> Vec<u8> {
     [&[tag][..], &(body.len() as u32 + 4).to_be_bytes(), body].concat()
 }
@@ -77,6 +101,12 @@ pub(super) fn with_text(
     let end = end_of(start)?;
     let text = rewrite(&body[start..end])?;
     Some(message(request[0], &[&body[..start], text.as_bytes(), &body[end..]].concat()))
+}
+
+/// The text of a `Parse`.
+pub(super) fn parsed_text(message: &[u8]) -> Option<String> {
+    let mut fields = Fields::of(message.starts_with(b"P").then_some(message)?);
+    fields.string().and_then(|_name| fields.string())
 }
 
 /// The process id in `BackendKeyData`.

@@ -18,6 +18,7 @@ use crate::{
             step::{SessionId, Stage, Step, StepIndex, Tampering},
         },
         proxy::{
+            database_guard::ConnectionGuard,
             gate::{Admission, Gate, Queues, Rewrite, Ticket},
             session_settings::SessionSettings,
         },
@@ -85,6 +86,16 @@ impl Session {
 
     pub(crate) fn database_server(&self) -> Option<SocketAddr> {
         self.gate.borrow().database
+    }
+
+    /// `None` on a server that Locklab has started.
+    pub(super) fn guard(&self) -> Option<ConnectionGuard> {
+        let client = match self.slot {
+            None => "the setup",
+            Some(slot) if slot.is_worker() => "the worker",
+            Some(_) => "the application",
+        };
+        Some(ConnectionGuard::new(self.gate.borrow().guard.clone()?, client))
     }
 
     pub(crate) fn in_transaction(&self) -> bool {

@@ -199,10 +199,20 @@ impl<'a> Testbed<'a> {
     async fn use_new_database(&mut self) -> Measured<()> {
         let Some(server) = &self.context.external else { return Ok(()) };
         self.stores.clear();
+        // The setup may create its own databases again. Those of other jobs are still in use.
+        let is_alone = self.context.project.jobs == 1;
+        if is_alone {
+            server.drop_all().await?;
+        }
         let login = server.create_database().await?;
         let old = mem::replace(&mut self.commands.environment.login, login);
+        self.gate().set_guard(Arc::clone(&server.guard));
         self.gate().set_database(server.address);
-        if old.is_external { server.drop_database(&old.database).await } else { Ok(()) }
+        if old.is_external && !is_alone {
+            server.drop_database(&old.database).await
+        } else {
+            Ok(())
+        }
     }
 
     async fn run_setup(&self) -> Measured<()> {

@@ -1,6 +1,6 @@
 //! Splits SQL into tokens, which is enough to name, classify and display a statement.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, iter};
 
 use crate::{app::model::statement::dialect::Dialect, engine::text::shorten};
 
@@ -360,6 +360,61 @@ fn long_select_list(tokens: &[Token<'_>]) -> Option<usize> {
         tokens.iter().position(|token| ["from", "(", ")", ";"].iter().any(|it| token.is(it)))?;
     let width: usize = tokens[..end].iter().map(|token| token.text.len()).sum();
     (tokens[end].is("from") && width > SELECT_LIST_MAX).then_some(end)
+}
+
+/// The source of every token that the server executes, however many there are. That includes the
+/// content of MySQL's `/*! … */`, which [`Sql`] must skip to keep its labels.
+pub(crate) fn lexemes(mut rest: &str, dialect: Dialect) -> impl Iterator<Item = &str> {
+    let is_mysql = dialect == Dialect::Mysql;
+    let is_name = |character: char| character.is_alphanumeric() || "_$".contains(character);
+    let mut is_in_code_comment = false;
+    iter::from_fn(move || {
+        while !rest.is_empty() {
+            if is_mysql && let Some(code) = rest.strip_prefix("/*!").or(rest.strip_prefix("/*M!")) {
+                is_in_code_comment = true;
+                rest = code.trim_start_matches(char::is_numeric);
+                continue;
+            }
+            let (length, is_token) = match scan(rest, dialect, 0) {
+                _ if is_in_code_comment && rest.starts_with("*/") => {
+                    is_in_code_comment = false;
+                    (2, false)
+                }
+                _ if is_mysql
+                    && rest.starts_with("--")
+                    && rest[2..].starts_with(|next| next > ' ') =>
+                {
+                    (1, true)
+                }
+                _ if !is_mysql && rest.starts_with("/*") => (nested_comment(rest), false),
+                (_, Some(TokenKind::Word)) if rest.starts_with(is_name) => {
+                    (rest.len() - rest.trim_start_matches(is_name).len(), true)
+                }
+                (length, kind) => (length, kind.is_some()),
+            };
+            let (token, following) = rest.split_at(length);
+            rest = following;
+            if is_token {
+                return Some(token);
+            }
+        }
+        None
+    })
+}
+
+/// The length of a block comment of PostgreSQL.
+fn nested_comment(text: &str) -> usize {
+    let mut depth = 0;
+    let mut end = 0;
+    while let Some(pair) = text.as_bytes().get(end..end + 2) {
+        let change = i32::from(pair == b"/*") - i32::from(pair == b"*/");
+        depth += change;
+        end += 1 + usize::from(change != 0);
+        if depth == 0 {
+            return end;
+        }
+    }
+    text.len()
 }
 
 /// The length of the first token, and its kind. Space and comments have none.

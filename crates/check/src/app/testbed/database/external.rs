@@ -1,9 +1,9 @@
 //! A server of the user's, on which Locklab creates its databases and drops them again.
 
 use std::{
-    cell::RefCell,
     io::{self, Write},
     net::SocketAddr,
+    sync::Arc,
 };
 
 use tokio::task::JoinSet;
@@ -12,7 +12,11 @@ use crate::{
     app::{
         model::{login::Login, statement::dialect::Dialect},
         project::server_url::ServerUrl,
-        testbed::{database::connection::Connection, isolation},
+        proxy::database_guard::{DatabaseGuard, Inventory},
+        testbed::{
+            database::{connection::Connection, mysql, postgres},
+            isolation,
+        },
     },
     engine::inconclusive::{Inconclusive, Measured, inconclusive},
 };
@@ -24,8 +28,7 @@ pub(crate) struct ExternalServer {
     dialect: Dialect,
     /// Its database is the one that the user named. Nothing is written there.
     login: Login,
-    /// The databases that may exist.
-    created: RefCell<Vec<String>>,
+    pub guard: Arc<DatabaseGuard>,
     _forwarder: JoinSet<()>,
 }
 
@@ -42,15 +45,19 @@ impl ExternalServer {
             "postgres".clone_into(&mut database);
         }
         let mut forwarder = JoinSet::new();
+        let address = isolation::forward(&mut forwarder, 0, (host, port)).await?;
+        let login = Login { user, password, database, is_external: true };
+        let inventory = inventory(login.url(dialect.into(), address, &login.database), dialect);
         let mut server = Self {
-            address: isolation::forward(&mut forwarder, 0, (host, port)).await?,
+            address,
             version: String::new(),
             dialect,
-            login: Login { user, password, database, is_external: true },
-            created: RefCell::default(),
+            guard: Arc::new(DatabaseGuard::new(dialect, login.database.clone(), inventory)),
+            login,
             _forwarder: forwarder,
         };
         let mut connection = server.open().await?;
+        server.guard.refresh().await?;
         let versions = connection.texts("SELECT version()").await?;
         let words = versions.iter().flat_map(|[it]| it.split(' ')).take(2);
         server.version = words.collect::<Vec<_>>().join(" ");
@@ -106,7 +113,7 @@ impl ExternalServer {
         }
         if missing.iter().any(|it| it.starts_with("CREATEDB") || it.starts_with("ALL")) {
             // Without the privilege to create it, there may be none to drop it.
-            self.drop_database(&name).await.ok();
+            self.drop_one(&name).await.ok();
         }
         Ok(missing)
     }
@@ -114,7 +121,7 @@ impl ExternalServer {
     /// It is recorded first, so that an interrupted `CREATE DATABASE` is undone too.
     fn new_name(&self) -> String {
         let name = format!("locklab_{:016x}", rand::random::<u64>());
-        self.created.borrow_mut().push(name.clone());
+        self.guard.own(&name);
         name
     }
 
@@ -127,40 +134,67 @@ impl ExternalServer {
             for setting in ["synchronous_commit = off", "deadlock_timeout = '10ms'"] {
                 connection.query(&format!("ALTER DATABASE {name} SET {setting}")).await.ok();
             }
+        } else {
+            self.guard.own(&format!("{name}_undo"));
         }
         Ok(Login { database: name, ..self.login.clone() })
     }
 
+    /// Drops a database of [`Self::create_database`].
     pub(crate) async fn drop_database(&self, name: &str) -> Measured<()> {
+        self.drop_one(name).await?;
+        match self.dialect {
+            Dialect::Postgres => Ok(()),
+            Dialect::Mysql => self.drop_one(&format!("{name}_undo")).await,
+        }
+    }
+
+    async fn drop_one(&self, name: &str) -> Measured<()> {
         let sql = match self.dialect {
-            Dialect::Postgres => format!("DROP DATABASE IF EXISTS {name} WITH (FORCE)"),
+            Dialect::Postgres => {
+                format!("DROP DATABASE IF EXISTS {} WITH (FORCE)", postgres::identifier(name))
+            }
+            // One of the check's databases may have a foreign key into another.
             Dialect::Mysql => format!(
-                "SET lock_wait_timeout = 20; DROP DATABASE IF EXISTS {name}; \
-                 DROP DATABASE IF EXISTS {name}_undo"
+                "SET lock_wait_timeout = 20, foreign_key_checks = 0; DROP DATABASE IF EXISTS {}",
+                mysql::identifier(name)
             ),
         };
         let dropped = async { self.open().await?.query(&sql).await };
         let dropped = dropped.await;
-        self.created.borrow_mut().retain(|it| it != name);
+        self.guard.release(name);
         dropped.map(drop).map_err(|Inconclusive(error)| {
             Inconclusive(format!("cannot drop the database {name}: {error}. Drop it yourself"))
         })
     }
 
+    /// Drops Locklab's databases, and those that the user's commands have created.
     pub(crate) async fn drop_all(&self) -> Measured<()> {
-        let names = self.created.borrow().clone();
         let mut result = Ok(());
-        for name in names {
-            result = result.and(self.drop_database(&name).await);
+        for name in self.guard.owned() {
+            result = result.and(self.drop_one(&name).await);
         }
         result
     }
 }
 
+fn inventory(url: String, dialect: Dialect) -> Inventory {
+    let query = match dialect {
+        Dialect::Postgres => "SELECT datname FROM pg_database",
+        Dialect::Mysql => "SHOW DATABASES",
+    };
+    Box::new(move || {
+        let url = url.clone();
+        Box::pin(async move {
+            Ok(Connection::open(&url, dialect).await?.texts::<1>(query).await?.into_flattened())
+        })
+    })
+}
+
 /// A second signal, or a slow `DROP DATABASE` after the first, ends the check before its clean-up.
 impl Drop for ExternalServer {
     fn drop(&mut self) {
-        for name in self.created.take() {
+        for name in self.guard.owned() {
             writeln!(io::stderr(), "locklab: the database {name} may be left. Drop it yourself")
                 .ok();
         }
