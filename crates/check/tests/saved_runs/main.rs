@@ -56,12 +56,13 @@ fn assert_every_id_occurs(reports: &[(&Case, Report)]) {
     for (_, report) in reports {
         let verdicts = report.items("pairs").flat_map(|pair| pair["verdicts"].as_array().unwrap());
         seen.extend(verdicts.map(|id| ("verdict", id.as_str().unwrap())));
-        for (kind, list, member) in [("anomaly", "findings", "anomaly")] {
+        for (kind, list, member) in
+            [("anomaly", "findings", "anomaly"), ("gap", "gaps", "id"), ("excuse", "excuses", "id")]
+        {
             seen.extend(report.members(list, member).into_iter().map(|id| (kind, id)));
         }
     }
     let mut missing = app::report_ids();
-    missing.retain(|(kind, _)| ["verdict", "anomaly"].contains(kind));
     missing.retain(|(kind, id)| !seen.contains(&(*kind, id.as_str())));
     assert!(missing.is_empty(), "add a case for each of these: {missing:?}");
 }

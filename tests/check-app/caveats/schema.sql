@@ -1,0 +1,11 @@
+CREATE TABLE counters (id int PRIMARY KEY, n int);
+CREATE TABLE products (id int PRIMARY KEY, stock int);
+CREATE TABLE users (id int PRIMARY KEY, code text);
+CREATE TABLE carts (buyer int PRIMARY KEY);
+CREATE TABLE notes (id serial PRIMARY KEY);
+CREATE TABLE jobs (id serial PRIMARY KEY, run_at timestamptz);
+CREATE TABLE tickets (id uuid PRIMARY KEY DEFAULT gen_random_uuid());
+CREATE TABLE seats (id serial PRIMARY KEY, ticket_id uuid, number int);
+INSERT INTO counters VALUES (1, 0);
+INSERT INTO products VALUES (1, 1);
+INSERT INTO users VALUES (1, 'none'), (2, 'none');

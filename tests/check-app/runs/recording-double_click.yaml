@@ -1,0 +1,644 @@
+Checked:
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  catalog:
+    tables: [audit, counters, order_lines, orders, products, sessions, uploads, users]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    cascading: [orders]
+    neighbours: {order_lines: [orders], orders: [order_lines]}
+    is_mutable: false
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /login, POST /buy], left_out: [], invalid_pairs: 1, unreached_pairs: 0, background_tables: [], failure: null}
+  requests:
+  - method: POST
+    uri: "/login"
+    headers: [[host, !bytes "127.0.0.1:28120"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    body: !bytes 'name=buyer1&password=correct-horse'
+    is_partner: false
+    has_job: false
+    has_ended: true
+    problem: null
+    run:
+      plan: &2 {order: [A], pauses: [], swaps_workers: false}
+      fault: null
+      steps: [{slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'e413ef961c97b7c30fb4894105d27cc8'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &3 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
+      events: []
+      trace: [[{id: &7 {actor: A, label: 1841982713, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]]
+      reached: 0
+      exchanges: [&8 {slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+      endings: {}
+      logs: {}
+      state:
+        clock: {start: 0.0, length: 0.0}
+        changes: [{table: &10 {name: sessions, columns: [{name: token, is_key: true, data_type: "", is_generated: false}, &4 {name: name, is_key: false, data_type: "", is_generated: false}], quoted: public.sessions, is_view: false}, row: [e413ef961c97b7c30fb4894105d27cc8, buyer1], count: 1}]
+        calls: []
+        violation: null
+        keys: []
+        expired_keys: []
+        ports: []
+        delay_queues: []
+        has_unread_keys: false
+  - method: POST
+    uri: "/buy"
+    headers: [[host, !bytes "127.0.0.1:28120"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=e413ef961c97b7c30fb4894105d27cc8'], [content-length, [51, 52]], *1]
+    body: !bytes 'name=buyer1&password=correct-horse'
+    is_partner: false
+    has_job: false
+    has_ended: true
+    problem: null
+    run:
+      plan: *2
+      fault: null
+      steps:
+      - &21 {slot: A, statement: &26 {Sql: [[SELECT name FROM sessions WHERE token = $1, ["'e413ef961c97b7c30fb4894105d27cc8'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &27 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &22 {slot: A, statement: &28 {Sql: [[SELECT stock FROM products WHERE id = 1, []]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &38 {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &23 {slot: A, statement: &39 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["4"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &24 {slot: A, statement: &29 {Sql: [[INSERT INTO orders (name) VALUES ($1), ["'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &25 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      events: []
+      trace:
+      - [{id: &30 {actor: A, label: 4026285081, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]
+      - [{id: &31 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1]
+      - [{id: &32 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2]
+      - [{id: &33 {actor: A, label: 525263847, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 3]
+      - [{id: &34 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 4]
+      reached: 0
+      exchanges: [&35 {slot: A, request: POST /buy, status: 201, location: null, is_dropped: false, body: []}]
+      endings: {}
+      logs: {}
+      state:
+        clock: {start: 0.0, length: 0.0}
+        changes:
+        - {table: &36 {name: orders, columns: [&5 {name: id, is_key: true, data_type: "", is_generated: false}, *4], quoted: public.orders, is_view: false}, row: ["1", buyer1], count: 1}
+        - &62 {table: &6 {name: products, columns: [*5, {name: stock, is_key: false, data_type: "", is_generated: false}], quoted: public.products, is_view: false}, row: ["1", "4"], count: 1}
+        - &37 {table: *6, row: ["1", "5"], count: -1}
+        calls: []
+        violation: null
+        keys: []
+        expired_keys: []
+        ports: []
+        delay_queues: []
+        has_unread_keys: false
+  pairs:
+  - cast: [[POST /login, POST /login], false]
+    progress: &79 {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: &20 {order: [A, B], pauses: [], swaps_workers: false}
+        fault: null
+        steps:
+        - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'a8e9fb0a02e70026e039f6e0526abd49'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'9633561e1a2b9ae86a432b42b3c19d12'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: [{Answered: 0}, {Ended: A}, {Answered: 1}, {Ended: B}]
+        trace: [[{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&81 {id: &11 {actor: B, label: 1841982713, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
+        reached: 0
+        exchanges: &19 [*8, &12 {slot: B, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+        endings: &13 {A: &9 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *9}
+        logs: {}
+        state:
+          clock: {start: 1798674795.3437283, length: 0.557870626449585}
+          changes:
+          - table: *10
+            row: ["9633561e1a2b9ae86a432b42b3c19d12", buyer1]
+            count: 1
+          - table: *10
+            row: [a8e9fb0a02e70026e039f6e0526abd49, buyer1]
+            count: 1
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: &14 [18953, 22353, 24766, 25558, 33053, 34859, 34975, 35501, 37571, 38419, 38563, 40425, 40957, 40981, 41291, 41391, 41869, 42663, 43599, 43863, 44357, 46003]
+          delay_queues: []
+          has_unread_keys: false
+      - plan: &15 {order: [B, A], pauses: [], swaps_workers: false}
+        fault: null
+        steps:
+        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'0dd24a553dcfbd3da63c9aa24cb739ee'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'c739fb0cda5310d4432bb77109b7bc6d'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &16 [{Answered: 0}, {Ended: B}, {Answered: 1}, {Ended: A}]
+        trace: &17 [&83 [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
+        reached: 0
+        exchanges: &18 [*12, *8]
+        endings: *13
+        logs: {}
+        state:
+          clock: {start: 1798674795.9909003, length: 0.35155510902404785}
+          changes:
+          - table: *10
+            row: ["0dd24a553dcfbd3da63c9aa24cb739ee", buyer1]
+            count: 1
+          - table: *10
+            row: [c739fb0cda5310d4432bb77109b7bc6d, buyer1]
+            count: 1
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *14
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *15
+          fault: null
+          steps:
+          - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'b6c191cde71a2e45291d8b3ebe8ce2a2'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'979b88018655ec411e6691e107fe26fb'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *16
+          trace: *17
+          reached: 0
+          exchanges: *18
+          endings: *13
+          logs: {}
+          state:
+            clock: {start: 1798674796.8063238, length: 0.4391636848449707}
+            changes:
+            - table: *10
+              row: ["979b88018655ec411e6691e107fe26fb", buyer1]
+              count: 1
+            - table: *10
+              row: [b6c191cde71a2e45291d8b3ebe8ce2a2, buyer1]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *14
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*7], swaps_workers: false}
+            fault: null
+            steps:
+            - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'04e6d989d6d7a297f856d0fb4dbb4583'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'796bc13fb32c6a8a44b63b4093ab55e6'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Paused: 0}, {Answered: 1}, {Ended: B}, {Answered: 0}, {Ended: A}]
+            trace: [[&97 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 1], [{id: *7, position: 0, pauses_before: 1, is_uncontended: true}, 0]]
+            reached: 1
+            exchanges: *19
+            endings: *13
+            logs: {}
+            state:
+              clock: {start: 1798674796.4075778, length: 0.3176462650299072}
+              changes:
+              - table: *10
+                row: ["04e6d989d6d7a297f856d0fb4dbb4583", buyer1]
+                count: 1
+              - table: *10
+                row: ["796bc13fb32c6a8a44b63b4093ab55e6", buyer1]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *14
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: []
+  - cast: [[POST /buy, POST /buy], false]
+    progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [0, 5]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *20
+        fault: null
+        steps: &53
+        - *21
+        - *22
+        - *23
+        - *24
+        - *25
+        - &57 {slot: B, statement: *26, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *27, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: &40 {Rows: {columns: [stock], first: ["4"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: &41 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["3"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &58 {slot: B, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &59 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &54 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+        trace: &55
+        - &60 [{id: *30, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &61 [{id: *31, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &69 [{id: *32, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &70 [{id: *33, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &80 [{id: *34, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [{id: &42 {actor: B, label: 4026285081, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [{id: &43 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [{id: &44 {actor: B, label: 586979730, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - [{id: &45 {actor: B, label: 525263847, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - [{id: &46 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        reached: 0
+        exchanges: &56 [*35, &47 {slot: B, request: POST /buy, status: 201, location: null, is_dropped: false, body: []}]
+        endings: *13
+        logs: {}
+        state:
+          clock: {start: 1798674797.4146073, length: 0.376720666885376}
+          changes:
+          - {table: *36, row: ["3", buyer1], count: 1}
+          - {table: *36, row: ["4", buyer1], count: 1}
+          - &48 {table: *6, row: ["1", "3"], count: 1}
+          - *37
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *14
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *15
+        fault: null
+        steps: &49
+        - {slot: B, statement: *26, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *27, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *38, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *39, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &82 {slot: A, statement: *26, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *27, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *40, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *41, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &50 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+        trace: &51
+        - [{id: *42, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [{id: *43, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [{id: *44, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *45, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *46, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [&84 {id: *30, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [&85 {id: *31, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [&86 {id: *32, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - [&87 {id: *33, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - [&88 {id: *34, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        reached: 0
+        exchanges: &52 [*47, *35]
+        endings: *13
+        logs: {}
+        state:
+          clock: {start: 1798674797.8641975, length: 0.5022037029266357}
+          changes:
+          - {table: *36, row: ["5", buyer1], count: 1}
+          - {table: *36, row: ["6", buyer1], count: 1}
+          - *48
+          - *37
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *14
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *15
+          fault: null
+          steps: *49
+          events: *50
+          trace: *51
+          reached: 0
+          exchanges: *52
+          endings: *13
+          logs: {}
+          state:
+            clock: {start: 1798674799.1009197, length: 0.6774401664733887}
+            changes:
+            - {table: *36, row: ["10", buyer1], count: 1}
+            - {table: *36, row: ["9", buyer1], count: 1}
+            - *48
+            - *37
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *14
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *20
+          fault: null
+          steps: *53
+          events: *54
+          trace: *55
+          reached: 0
+          exchanges: *56
+          endings: *13
+          logs: {}
+          state:
+            clock: {start: 1798674799.840875, length: 0.39607715606689453}
+            changes:
+            - {table: *36, row: ["11", buyer1], count: 1}
+            - {table: *36, row: ["12", buyer1], count: 1}
+            - *48
+            - *37
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *14
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: &63 {order: [A, B], pauses: [*32], swaps_workers: false}
+            fault: null
+            steps: &64
+            - *21
+            - *22
+            - *23
+            - *57
+            - &67 {slot: B, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *38, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &68 {slot: B, statement: *39, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *58
+            - *59
+            - *24
+            - *25
+            events: &65 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+            trace: &66
+            - *60
+            - *61
+            - [&71 {id: *42, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&72 {id: *43, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&73 {id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *45, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *46, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - [{id: *32, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - [{id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 8]
+            - [&74 {id: *34, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            reached: 1
+            exchanges: *56
+            endings: *13
+            logs: {}
+            state:
+              clock: {start: 1798674798.4688995, length: 0.5759553909301758}
+              changes:
+              - {table: *36, row: ["7", buyer1], count: 1}
+              - {table: *36, row: ["8", buyer1], count: 1}
+              - *62
+              - *37
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *14
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays:
+          - plan: *63
+            fault: null
+            steps: *64
+            events: *65
+            trace: *66
+            reached: 1
+            exchanges: *56
+            endings: *13
+            logs: {}
+            state:
+              clock: {start: 1798674800.3289177, length: 0.5606534481048584}
+              changes:
+              - {table: *36, row: ["13", buyer1], count: 1}
+              - {table: *36, row: ["14", buyer1], count: 1}
+              - *62
+              - *37
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *14
+              delay_queues: []
+              has_unread_keys: false
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: &96 {order: [A, B], pauses: [*34], swaps_workers: false}
+            fault: null
+            steps:
+            - *21
+            - *22
+            - *23
+            - *24
+            - *25
+            - *57
+            - *67
+            - *68
+            - *58
+            - *59
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Answered: 6}, {Waited: 7}, {Answered: 4}, {Answered: 7}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+            trace:
+            - *60
+            - *61
+            - *69
+            - *70
+            - [*71, 5]
+            - [*72, 6]
+            - [*73, 7]
+            - &98 [*74, 4]
+            - [{id: *45, position: 1, pauses_before: 1, is_uncontended: true}, 8]
+            - [{id: *46, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+            reached: 1
+            exchanges: *56
+            endings: *13
+            logs: {}
+            state:
+              clock: {start: 1798674801.051651, length: 0.670936107635498}
+              changes:
+              - {table: *36, row: ["15", buyer1], count: 1}
+              - {table: *36, row: ["16", buyer1], count: 1}
+              - *62
+              - *37
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *14
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 2
+    follow_ups:
+    - - race
+      - 1
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*31, [&75 {file: shop.py, line: 91, function: sql, is_package: false}, &77 {file: shop.py, line: 254, function: post_buy, is_package: false}, &76 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*32, [*75, &78 {file: shop.py, line: 255, function: post_buy, is_package: false}, *76]]]
+          naming_table: [[1062175547, *77], [586979730, *78]]
+        fix: {Tried: [{ForUpdate: 1062175547}, {Verified: {schedules: 3, errors: []}}]}
+  - cast: [[POST /buy, POST /login], false]
+    progress: *79
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *20
+        fault: null
+        steps:
+        - *21
+        - *22
+        - *23
+        - *24
+        - *25
+        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'3ffa4e9404521393177bc42d2195d772'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
+        trace:
+        - *60
+        - *61
+        - *69
+        - *70
+        - *80
+        - [*81, 5]
+        reached: 0
+        exchanges: &99 [*35, *12]
+        endings: *13
+        logs: {}
+        state:
+          clock: {start: 1798674802.088806, length: 0.8194711208343506}
+          changes:
+          - {table: *36, row: ["17", buyer1], count: 1}
+          - *62
+          - *37
+          - table: *10
+            row: ["3ffa4e9404521393177bc42d2195d772", buyer1]
+            count: 1
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *14
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *15
+        fault: null
+        steps:
+        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'25a99dc4ca7c078e4dfa1b9c4a31e778'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *82
+        - &89 {slot: A, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *38, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &90 {slot: A, statement: *39, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &91 {slot: A, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &92 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &93 [{Answered: 0}, {Ended: B}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &94
+        - *83
+        - [*84, 1]
+        - [*85, 2]
+        - [*86, 3]
+        - [*87, 4]
+        - [*88, 5]
+        reached: 0
+        exchanges: &95 [*12, *35]
+        endings: *13
+        logs: {}
+        state:
+          clock: {start: 1798674802.9561956, length: 0.6132063865661621}
+          changes:
+          - {table: *36, row: ["18", buyer1], count: 1}
+          - *62
+          - *37
+          - table: *10
+            row: ["25a99dc4ca7c078e4dfa1b9c4a31e778", buyer1]
+            count: 1
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *14
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *15
+          fault: null
+          steps:
+          - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'34613a365630c1a98e98c3e49d3b7cad'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *82
+          - *89
+          - *90
+          - *91
+          - *92
+          events: *93
+          trace: *94
+          reached: 0
+          exchanges: *95
+          endings: *13
+          logs: {}
+          state:
+            clock: {start: 1798674804.1786609, length: 0.4506385326385498}
+            changes:
+            - {table: *36, row: ["20", buyer1], count: 1}
+            - *62
+            - *37
+            - table: *10
+              row: ["34613a365630c1a98e98c3e49d3b7cad", buyer1]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *14
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: *96
+            fault: null
+            steps:
+            - *21
+            - *22
+            - *23
+            - *24
+            - *25
+            - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'89e218a88d5bac0cba014e87c1a380b0'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Ended: B}, {Answered: 4}, {Ended: A}]
+            trace:
+            - *60
+            - *61
+            - *69
+            - *70
+            - [*97, 5]
+            - *98
+            reached: 1
+            exchanges: *99
+            endings: *13
+            logs: {}
+            state:
+              clock: {start: 1798674803.6710184, length: 0.4075195789337158}
+              changes:
+              - {table: *36, row: ["19", buyer1], count: 1}
+              - *62
+              - *37
+              - table: *10
+                row: ["89e218a88d5bac0cba014e87c1a380b0", buyer1]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *14
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: []
+  unchecked: []
+  independent: []
+  aborted: null

@@ -1,0 +1,482 @@
+Checked:
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  catalog:
+    tables: [audit, counters, order_lines, orders, products, sessions, uploads, users]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    cascading: [orders]
+    neighbours: {order_lines: [orders], orders: [order_lines]}
+    is_mutable: false
+  recording: {requests: 4, writing: 1, merged: 0, filtered: 0, checked: [POST /reserve], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  requests:
+  - method: POST
+    uri: "/login"
+    headers: &1 [[host, !bytes "127.0.0.1:15580"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &3 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    body: !bytes 'name=buyer1&password=correct-horse'
+    is_partner: false
+    has_job: false
+    has_ended: true
+    problem: null
+    run: &2
+      plan: &4 {order: [A], pauses: [], swaps_workers: false}
+      fault: null
+      steps: []
+      events: []
+      trace: []
+      reached: 0
+      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+      endings: {}
+      logs: {}
+      state: &13 {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
+  - method: POST
+    uri: "/login"
+    headers: *1
+    body: !bytes 'name=buyer2&password=correct-horse'
+    is_partner: true
+    has_job: false
+    has_ended: true
+    problem: null
+    run: *2
+  - method: POST
+    uri: "/reserve"
+    headers: [[host, !bytes "127.0.0.1:15580"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0NGZiNzg3NGZiNDY1NGVlMTlmZTY4MGE5ODVlOTQ2NyIsICJleHAiOiAxNzk4Njc4NDI4LjA1NzQ1NzR9.HDPg5UgCUUnQsNwZ0Fn_DlU_xTADaKsZ5FlDVunpgI0'], [content-length, [51, 52]], *3]
+    body: !bytes 'name=buyer1&password=correct-horse'
+    is_partner: false
+    has_job: false
+    has_ended: true
+    problem: null
+    run:
+      plan: *4
+      fault: null
+      steps:
+      - &14 {slot: A, statement: &18 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer1'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &19 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &15 {slot: A, statement: &8 {Sql: [[SELECT stock FROM products WHERE id = 2, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &28 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &16 {slot: A, statement: &29 {Sql: [[UPDATE products SET stock = stock - 1 WHERE id = 2, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &17 {slot: A, statement: &30 {Sql: [[UPDATE users SET reserved = reserved + 1 WHERE name = $1, ["'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &9 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      events: []
+      trace:
+      - &10 [{id: &21 {actor: A, label: 3144987316, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]
+      - &11 [{id: &22 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1]
+      - [{id: &23 {actor: A, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2]
+      - [{id: &24 {actor: A, label: 915144159, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 3]
+      - [&12 {id: &25 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 4]
+      reached: 0
+      exchanges: [&26 {slot: A, request: POST /reserve, status: 200, location: null, is_dropped: false, body: []}]
+      endings: {}
+      logs: {}
+      state:
+        clock: {start: 0.0, length: 0.0}
+        changes: &27
+        - &61 {table: &6 {name: products, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}], quoted: public.products, is_view: false}, row: ["2", "0"], count: 1}
+        - &62 {table: *6, row: ["2", "1"], count: -1}
+        - &74 {table: &7 {name: users, columns: [{name: name, is_key: true, data_type: "", is_generated: false}, {name: reserved, is_key: false, data_type: "", is_generated: false}], quoted: public.users, is_view: false}, row: [buyer1, "0"], count: -1}
+        - &75 {table: *7, row: [buyer1, "1"], count: 1}
+        calls: []
+        violation: null
+        keys: []
+        expired_keys: []
+        ports: []
+        delay_queues: []
+        has_unread_keys: false
+  - method: POST
+    uri: "/reserve"
+    headers: [[host, !bytes "127.0.0.1:15580"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIyIiwgImp0aSI6ICJjYTU2NWY3NTQwNzNiNjFkNDEwNDY0M2FiM2E0NzFkNiIsICJleHAiOiAxNzk4Njc4NDI4LjMyNTEzM30.YhkgCFSPsD9uw7m5qG4YBK87MMPOJbvKihZYsHXhkTg'], [content-length, [51, 52]], *3]
+    body: !bytes 'name=buyer2&password=correct-horse'
+    is_partner: true
+    has_job: false
+    has_ended: true
+    problem: null
+    run:
+      plan: *4
+      fault: null
+      steps:
+      - {slot: A, statement: &46 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer2'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &47 {Rows: {columns: [name], first: ["'buyer2'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &20 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - *9
+      events: []
+      trace: [*10, *11, [*12, 2]]
+      reached: 0
+      exchanges: [&34 {slot: A, request: POST /reserve, status: 409, location: null, is_dropped: false, body: []}]
+      endings: {}
+      logs: {}
+      state: *13
+  pairs:
+  - cast: [[POST /reserve, POST /reserve], false]
+    progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [1, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: &45 {order: [A, B], pauses: [], swaps_workers: false}
+        fault: null
+        steps:
+        - *14
+        - *15
+        - *16
+        - *17
+        - *9
+        - &38 {slot: B, statement: *18, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *19, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &39 {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *20, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &40 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &48 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
+        trace: &49
+        - &41 [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &42 [{id: *22, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &87 [{id: *23, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *24, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *25, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [{id: &31 {actor: B, label: 3144987316, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [{id: &32 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [{id: &33 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        reached: 0
+        exchanges: &43 [*26, {slot: B, request: POST /reserve, status: 409, location: null, is_dropped: false, body: []}]
+        endings: &44 {A: &36 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &35 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
+        logs: {}
+        state:
+          clock: {start: 1798674836.9004517, length: 0.5482621192932129}
+          changes: *27
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: &37 [18964, 22137, 24827, 27620, 33569, 34929, 35131, 36103, 36245, 36925, 36999, 37433, 37589, 37717, 39339, 40467, 40513, 40871, 41097, 41323, 41857, 42177]
+          delay_queues: []
+          has_unread_keys: false
+      - plan: &50 {order: [B, A], pauses: [], swaps_workers: false}
+        fault: null
+        steps:
+        - {slot: B, statement: *18, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *19, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &51 {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *28, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &52 {slot: B, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *30, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &53 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &54 {slot: A, statement: *18, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *19, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &55 {slot: A, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *20, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &56 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &57 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+        trace: &58
+        - [{id: *31, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [{id: *32, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [{id: &68 {actor: B, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: &69 {actor: B, label: 915144159, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *33, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [{id: *21, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [{id: *22, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [{id: *25, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        reached: 0
+        exchanges: &59 [&73 {slot: B, request: POST /reserve, status: 200, location: null, is_dropped: false, body: []}, *34]
+        endings: &60 {A: *35, B: *36}
+        logs: {}
+        state:
+          clock: {start: 1798674837.5316372, length: 0.5981268882751465}
+          changes: *27
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *37
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Schedule:
+          run:
+            plan: &64 {order: [A, B], pauses: [*23], swaps_workers: false}
+            fault: null
+            steps:
+            - *14
+            - *15
+            - *16
+            - *38
+            - *17
+            - *9
+            - *39
+            - *40
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Waited: 3}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 3}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
+            trace:
+            - *41
+            - *42
+            - &67 [&88 {id: *31, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &70 [{id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - [&71 {id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            - [&72 {id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - [{id: *32, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [&91 {id: *33, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            reached: 1
+            exchanges: *43
+            endings: *44
+            logs: {}
+            state:
+              clock: {start: 1798674838.2446723, length: 0.5527479648590088}
+              changes: *27
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *37
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 3
+    follow_ups: []
+  - cast: [[POST /reserve, POST /reserve of buyer 2], false]
+    progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [5, 8]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *45
+        fault: null
+        steps: &63
+        - *14
+        - *15
+        - *16
+        - *17
+        - *9
+        - &65 {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *39
+        - *40
+        events: *48
+        trace: *49
+        reached: 0
+        exchanges: *43
+        endings: *44
+        logs: {}
+        state:
+          clock: {start: 1798674840.2370794, length: 1.1161680221557617}
+          changes: *27
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *37
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *50
+        fault: null
+        steps: &92
+        - {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *51
+        - *52
+        - {slot: B, statement: &66 {Sql: [[UPDATE users SET reserved = reserved + 1 WHERE name = $1, ["'buyer2'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *53
+        - *54
+        - *55
+        - *56
+        events: *57
+        trace: *58
+        reached: 0
+        exchanges: *59
+        endings: *60
+        logs: {}
+        state:
+          clock: {start: 1798674841.4167786, length: 0.6193420886993408}
+          changes: &93
+          - *61
+          - *62
+          - &76 {table: *7, row: [buyer2, "0"], count: -1}
+          - &77 {table: *7, row: [buyer2, "1"], count: 1}
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *37
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *45
+          fault: null
+          steps: *63
+          events: *48
+          trace: *49
+          reached: 0
+          exchanges: *43
+          endings: *44
+          logs: {}
+          state:
+            clock: {start: 1798674843.6132114, length: 0.7842507362365723}
+            changes: *27
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *37
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: *64
+            fault: null
+            steps: &78
+            - *14
+            - *15
+            - *16
+            - *65
+            - &84 {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *28, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &85 {slot: B, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &86 {slot: B, statement: *66, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *40
+            - *17
+            - *9
+            events: &79 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+            trace: &80
+            - *41
+            - *42
+            - *67
+            - [&89 {id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&90 {id: *68, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *69, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - *70
+            - [*71, 8]
+            - [*72, 9]
+            reached: 1
+            exchanges: &81 [*26, *73]
+            endings: &82 {A: *36, B: *36}
+            logs: {}
+            state:
+              clock: {start: 1798674842.159236, length: 0.943004846572876}
+              changes: &83
+              - {table: *6, row: ["2", "-1"], count: 1}
+              - *62
+              - *74
+              - *75
+              - *76
+              - *77
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *37
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays:
+          - plan: *64
+            fault: null
+            steps: *78
+            events: *79
+            trace: *80
+            reached: 1
+            exchanges: *81
+            endings: *82
+            logs: {}
+            state:
+              clock: {start: 1798674844.5530815, length: 1.0514051914215088}
+              changes: *83
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *37
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *64
+            fault: null
+            steps: *78
+            events: *79
+            trace: *80
+            reached: 1
+            exchanges: *81
+            endings: *82
+            logs: {}
+            state:
+              clock: {start: 1798674845.7022069, length: 0.9757905006408691}
+              changes: *83
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *37
+              delay_queues: []
+              has_unread_keys: false
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*24], swaps_workers: false}
+            fault: null
+            steps:
+            - *14
+            - *15
+            - *16
+            - *17
+            - *65
+            - *84
+            - *85
+            - *9
+            - *86
+            - *40
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Answered: 5}, {Waited: 6}, {Answered: 3}, {Answered: 7}, {Answered: 6}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+            trace:
+            - *41
+            - *42
+            - *87
+            - [*88, 4]
+            - [*89, 5]
+            - [*90, 6]
+            - [*71, 3]
+            - [*72, 7]
+            - [{id: *69, position: 1, pauses_before: 1, is_uncontended: true}, 8]
+            - [*91, 9]
+            reached: 1
+            exchanges: *81
+            endings: *82
+            logs: {}
+            state:
+              clock: {start: 1798674846.8450208, length: 1.1430437564849854}
+              changes: *83
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *37
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 2
+      - Reference:
+          plan: *50
+          fault: null
+          steps: *92
+          events: *57
+          trace: *58
+          reached: 0
+          exchanges: *59
+          endings: *60
+          logs: {}
+          state:
+            clock: {start: 1798674852.5817745, length: 0.9395773410797119}
+            changes: *93
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *37
+            delay_queues: []
+            has_unread_keys: false
+    follow_ups:
+    - - race
+      - 1
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*22, [&94 {file: shop.py, line: 91, function: sql, is_package: false}, &96 {file: shop.py, line: 302, function: post_reserve, is_package: false}, &95 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*23, [*94, &97 {file: shop.py, line: 304, function: post_reserve, is_package: false}, *95]]]
+          naming_table: [[1062175547, *96], [1490745057, *97]]
+        fix: {Tried: [{ForUpdate: 1062175547}, {Unfinished: {schedules: 3}}]}
+  unchecked: []
+  independent: []
+  aborted: null

@@ -1,0 +1,948 @@
+Checked:
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  catalog:
+    tables: [audit, counters, order_lines, orders, products, sessions, uploads, users]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    cascading: [orders]
+    neighbours: {order_lines: [orders], orders: [order_lines]}
+    is_mutable: false
+  recording: {requests: 4, writing: 3, merged: 0, filtered: 0, checked: [POST /restock, POST /orders, POST /take], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  requests:
+  - method: POST
+    uri: "/login"
+    headers: [[host, !bytes "127.0.0.1:17849"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    body: !bytes 'name=buyer1&password=correct-horse'
+    is_partner: false
+    has_job: false
+    has_ended: true
+    problem: null
+    run:
+      plan: &2 {order: [A], pauses: [], swaps_workers: false}
+      fault: null
+      steps: []
+      events: []
+      trace: []
+      reached: 0
+      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+      endings: {}
+      logs: {}
+      state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
+  - method: POST
+    uri: "/restock"
+    headers: &4 [[host, !bytes "127.0.0.1:17849"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJmZDg0MDZkYWIwZjZmYmYyYTYzOTAzOTdhNTQxYTkwZiIsICJleHAiOiAxNzk4Njc4Mzg3LjM2MTE1fQ.jdU4rEnjwdmzU8eK0XDUhgodlMFZqXllCwQGBHwISyg'], [content-length, [51, 52]], *1]
+    body: !bytes 'name=buyer1&password=correct-horse'
+    is_partner: false
+    has_job: false
+    has_ended: true
+    problem: null
+    run:
+      plan: *2
+      fault: null
+      steps: [&9 {slot: A, statement: &10 {Sql: [[UPDATE products SET stock = stock + 10 WHERE id = 1, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
+      events: []
+      trace: [[{id: &11 {actor: A, label: 842425575, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]]
+      reached: 0
+      exchanges: [&12 {slot: A, request: POST /restock, status: 200, location: null, is_dropped: false, body: []}]
+      endings: {}
+      logs: {}
+      state:
+        clock: {start: 0.0, length: 0.0}
+        changes: [{table: &3 {name: products, columns: [&6 {name: id, is_key: true, data_type: "", is_generated: false}, {name: stock, is_key: false, data_type: "", is_generated: false}], quoted: public.products, is_view: false}, row: ["1", "15"], count: 1}, &14 {table: *3, row: ["1", "5"], count: -1}]
+        calls: []
+        violation: null
+        keys: []
+        expired_keys: []
+        ports: []
+        delay_queues: []
+        has_unread_keys: false
+  - method: POST
+    uri: "/orders"
+    headers: *4
+    body: !bytes 'name=buyer1&password=correct-horse'
+    is_partner: false
+    has_job: false
+    has_ended: true
+    problem: null
+    run:
+      plan: *2
+      fault: null
+      steps:
+      - &23 {slot: A, statement: &24 {Sql: [[INSERT INTO orders (name) VALUES ($1), ["'buyer1'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["1"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &7 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      events: []
+      trace: [[{id: &25 {actor: A, label: 525263847, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &26 {actor: A, label: 196906274, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [&8 {id: &27 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
+      reached: 0
+      exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [49]}]
+      endings: {}
+      logs: {}
+      state:
+        clock: {start: 0.0, length: 0.0}
+        changes: [{table: &28 {name: order_lines, columns: [{name: order_id, is_key: false, data_type: "", is_generated: false}, {name: units, is_key: false, data_type: "", is_generated: false}], quoted: public.order_lines, is_view: false}, row: ["1", "2"], count: 1}, {table: &29 {name: orders, columns: [*6, {name: name, is_key: false, data_type: "", is_generated: false}], quoted: public.orders, is_view: false}, row: ["1", buyer1], count: 1}]
+        calls: []
+        violation: null
+        keys: []
+        expired_keys: []
+        ports: []
+        delay_queues: []
+        has_unread_keys: false
+  - method: POST
+    uri: "/take"
+    headers: *4
+    body: !bytes 'name=buyer1&password=correct-horse'
+    is_partner: false
+    has_job: false
+    has_ended: true
+    problem: null
+    run:
+      plan: *2
+      fault: null
+      steps:
+      - &43 {slot: A, statement: &46 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer1'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &47 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &44 {slot: A, statement: &48 {Sql: [[SELECT stock FROM products WHERE id = 1, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &56 {Rows: {columns: [stock], first: ["15"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &45 {slot: A, statement: &57 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["14"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - *7
+      events: []
+      trace: [[{id: &49 {actor: A, label: 3144987316, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &50 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: &51 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2], [*8, 3]]
+      reached: 0
+      exchanges: [&54 {slot: A, request: POST /take, status: 200, location: null, is_dropped: false, body: []}]
+      endings: {}
+      logs: {}
+      state:
+        clock: {start: 0.0, length: 0.0}
+        changes: &97 [&112 {table: *3, row: ["1", "14"], count: 1}, &55 {table: *3, row: ["1", "15"], count: -1}]
+        calls: []
+        violation: null
+        keys: []
+        expired_keys: []
+        ports: []
+        delay_queues: []
+        has_unread_keys: false
+  pairs:
+  - cast: [[POST /restock, POST /restock], false]
+    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: &22 {order: [A, B], pauses: [], swaps_workers: false}
+        fault: null
+        steps: &20
+        - *9
+        - &75 {slot: B, statement: *10, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: [{Answered: 0}, {Ended: A}, {Answered: 1}, {Ended: B}]
+        trace: [&108 [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&78 {id: &15 {actor: B, label: 842425575, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
+        reached: 0
+        exchanges: &21 [*12, &16 {slot: B, request: POST /restock, status: 200, location: null, is_dropped: false, body: []}]
+        endings: &17 {A: &13 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *13}
+        logs: {}
+        state:
+          clock: {start: 1798674794.924697, length: 0.44793009757995605}
+          changes: &18 [{table: *3, row: ["1", "25"], count: 1}, *14]
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: &19 [16075, 18236, 23269, 24824, 34367, 35303, 36309, 37545, 37795, 38199, 38405, 38491, 38543, 38981, 39045, 39311, 39681, 40453, 41955, 42195, 44101, 46829]
+          delay_queues: []
+          has_unread_keys: false
+      - plan: &30 {order: [B, A], pauses: [], swaps_workers: false}
+        fault: null
+        steps:
+        - &79 {slot: B, statement: *10, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &114 {slot: A, statement: *10, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: [{Answered: 0}, {Ended: B}, {Answered: 1}, {Ended: A}]
+        trace: [&80 [{id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&119 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
+        reached: 0
+        exchanges: [*16, *12]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674795.4559407, length: 0.37022948265075684}
+          changes: *18
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*11], swaps_workers: false}
+            fault: null
+            steps: *20
+            events: [{Paused: 0}, {Answered: 1}, {Ended: B}, {Answered: 0}, {Ended: A}]
+            trace: [[&94 {id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 1], [{id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 0]]
+            reached: 1
+            exchanges: *21
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674795.9099395, length: 0.3632321357727051}
+              changes: *18
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: []
+  - cast: [[POST /orders, POST /orders], false]
+    progress: {coverage: {run: [2, 1], missed: [0, 0], pending: [0, 3]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *22
+        fault: null
+        steps:
+        - *23
+        - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["3"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *7
+        - &40 {slot: B, statement: *24, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["4"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &41 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace:
+        - &42 [{id: *25, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [{id: *26, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [&52 {id: *27, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: &31 {actor: B, label: 525263847, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - [{id: &32 {actor: B, label: 196906274, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [&53 {id: &33 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        reached: 0
+        exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [51]}, {slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, body: [52]}]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674796.449406, length: 0.5957283973693848}
+          changes:
+          - {table: *28, row: ["3", "2"], count: 1}
+          - {table: *28, row: ["4", "2"], count: 1}
+          - {table: *29, row: ["3", buyer1], count: 1}
+          - {table: *29, row: ["4", buyer1], count: 1}
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *30
+        fault: null
+        steps:
+        - &34 {slot: B, statement: *24, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["5"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &36 {slot: A, statement: *24, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["6"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &37 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &38 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &39
+        - [{id: *31, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [{id: *32, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [&63 {id: *33, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *25, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - [{id: *26, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [&64 {id: *27, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        reached: 0
+        exchanges: [{slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, body: [53]}, {slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [54]}]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674797.1057203, length: 0.419724702835083}
+          changes:
+          - {table: *28, row: ["5", "2"], count: 1}
+          - {table: *28, row: ["6", "2"], count: 1}
+          - {table: *29, row: ["5", buyer1], count: 1}
+          - {table: *29, row: ["6", buyer1], count: 1}
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *30
+          fault: null
+          steps:
+          - *34
+          - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["9"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *35
+          - *36
+          - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["10"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *37
+          events: *38
+          trace: *39
+          reached: 0
+          exchanges: [{slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, body: [57]}, {slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [49, 48]}]
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798674798.0031977, length: 0.6261289119720459}
+            changes:
+            - {table: *28, row: ["10", "2"], count: 1}
+            - {table: *28, row: ["9", "2"], count: 1}
+            - {table: *29, row: ["10", buyer1], count: 1}
+            - {table: *29, row: ["9", buyer1], count: 1}
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*26], swaps_workers: false}
+            fault: null
+            steps:
+            - *23
+            - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["7"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *40
+            - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["8"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *41
+            - *7
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
+            trace:
+            - *42
+            - [{id: *31, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [{id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [&72 {id: *27, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            reached: 1
+            exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [55]}, {slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, body: [56]}]
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674797.6308901, length: 0.31070756912231445}
+              changes:
+              - {table: *28, row: ["7", "2"], count: 1}
+              - {table: *28, row: ["8", "2"], count: 1}
+              - {table: *29, row: ["7", buyer1], count: 1}
+              - {table: *29, row: ["8", buyer1], count: 1}
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 3
+    follow_ups: []
+  - cast: [[POST /take, POST /take], false]
+    progress: &74 {coverage: {run: [3, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *22
+        fault: null
+        steps:
+        - *43
+        - *44
+        - *45
+        - *7
+        - &67 {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &68 {slot: B, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: &58 {Rows: {columns: [stock], first: ["14"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &69 {slot: B, statement: &59 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["13"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *41
+        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
+        trace:
+        - &70 [{id: *49, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &71 [{id: *50, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &76 [{id: *51, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &77 [*52, 3]
+        - [&109 {id: &60 {actor: B, label: 3144987316, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [&110 {id: &61 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [&111 {id: &62 {actor: B, label: 586979730, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [*53, 7]
+        reached: 0
+        exchanges: &73 [*54, &65 {slot: B, request: POST /take, status: 200, location: null, is_dropped: false, body: []}]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674799.460983, length: 0.8113553524017334}
+          changes: &66 [{table: *3, row: ["1", "13"], count: 1}, *55]
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *30
+        fault: null
+        steps:
+        - &113 {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &138 {slot: B, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *56, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &139 {slot: B, statement: *57, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *35
+        - {slot: A, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *58, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *59, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *37
+        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+        trace:
+        - &115 [{id: *60, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &116 [{id: *61, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &117 [{id: *62, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &118 [*63, 3]
+        - [&81 {id: *49, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [&82 {id: *50, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [&83 {id: *51, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [*64, 7]
+        reached: 0
+        exchanges: [*65, *54]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674800.336955, length: 0.4909694194793701}
+          changes: *66
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Schedule:
+          run:
+            plan: &93 {order: [A, B], pauses: [*51], swaps_workers: false}
+            fault: null
+            steps:
+            - *43
+            - *44
+            - *45
+            - *67
+            - *7
+            - *68
+            - *69
+            - *41
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Waited: 3}, {Answered: 2}, {Answered: 4}, {Answered: 3}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
+            trace:
+            - *70
+            - *71
+            - [{id: *60, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &95 [&103 {id: *51, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - &96 [*72, 4]
+            - [{id: *61, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            - [{id: *62, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            reached: 1
+            exchanges: *73
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674800.9303067, length: 0.47095370292663574}
+              changes: *66
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 3
+    follow_ups: []
+  - cast: [[POST /take, POST /restock], false]
+    progress: *74
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *22
+        fault: null
+        steps: &89
+        - *43
+        - *44
+        - *45
+        - *7
+        - *75
+        events: &90 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Ended: B}]
+        trace: &91
+        - *70
+        - *71
+        - *76
+        - *77
+        - [*78, 4]
+        reached: 0
+        exchanges: &92 [*54, *16]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674804.6407294, length: 0.6535935401916504}
+          changes: &84 [*55, {table: *3, row: ["1", "24"], count: 1}]
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *30
+        fault: null
+        steps: &85
+        - *79
+        - {slot: A, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: &101 {Rows: {columns: [stock], first: ["25"], count: 1}}, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: &102 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["24"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &86 [{Answered: 0}, {Ended: B}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}]
+        trace: &87
+        - *80
+        - [*81, 1]
+        - [*82, 2]
+        - [*83, 3]
+        - [*64, 4]
+        reached: 0
+        exchanges: &88 [*16, *54]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674805.3727162, length: 0.6880886554718018}
+          changes: *84
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *30
+          fault: null
+          steps: *85
+          events: *86
+          trace: *87
+          reached: 0
+          exchanges: *88
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798674806.8958478, length: 0.7480323314666748}
+            changes: *84
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *22
+          fault: null
+          steps: *89
+          events: *90
+          trace: *91
+          reached: 0
+          exchanges: *92
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798674807.7407532, length: 0.7123868465423584}
+            changes: *84
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: *93
+            fault: null
+            steps: &98
+            - *43
+            - *44
+            - *45
+            - *75
+            - *7
+            events: &99 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Ended: A}]
+            trace: &100
+            - *70
+            - *71
+            - [*94, 3]
+            - *95
+            - *96
+            reached: 1
+            exchanges: *92
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674806.1502116, length: 0.6448864936828613}
+              changes: *97
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays:
+          - plan: *93
+            fault: null
+            steps: *98
+            events: *99
+            trace: *100
+            reached: 1
+            exchanges: *92
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674808.540879, length: 0.763500452041626}
+              changes: *97
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*27], swaps_workers: false}
+            fault: null
+            steps: *89
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Waited: 4}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Ended: B}]
+            trace:
+            - *70
+            - *71
+            - *76
+            - [*94, 4]
+            - [*72, 3]
+            reached: 1
+            exchanges: *92
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674809.4125686, length: 0.6448996067047119}
+              changes: *84
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*50], swaps_workers: false}
+            fault: null
+            steps:
+            - *43
+            - {slot: A, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *101, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *75
+            - {slot: A, statement: *102, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *7
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}]
+            trace:
+            - *70
+            - [*94, 2]
+            - [{id: *50, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [*103, 3]
+            - *96
+            reached: 1
+            exchanges: *92
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674816.1766138, length: 0.6286256313323975}
+              changes: *84
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 3
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups:
+    - - race
+      - 1
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*50, &142 [&104 {file: shop.py, line: 91, function: sql, is_package: false}, &106 {file: shop.py, line: 294, function: post_take, is_package: false}, &105 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*51, &143 [*104, &107 {file: shop.py, line: 295, function: post_take, is_package: false}, *105]]]
+          naming_table: &144 [[1062175547, *106], [586979730, *107]]
+        fix: {Tried: [{ForUpdate: 1062175547}, {Verified: {schedules: 3, errors: []}}]}
+  - cast: [[POST /restock, POST /take], false]
+    progress: *74
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *22
+        fault: null
+        steps: &121
+        - *9
+        - {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *56, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *57, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &122 [{Answered: 0}, {Ended: A}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
+        trace: &123
+        - *108
+        - [*109, 1]
+        - [*110, 2]
+        - [*111, 3]
+        - [*53, 4]
+        reached: 0
+        exchanges: &124 [*12, *65]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674810.5653381, length: 0.6164426803588867}
+          changes: &120 [*112, *14]
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *30
+        fault: null
+        steps: &125
+        - *113
+        - &129 {slot: B, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &130 {slot: B, statement: {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["4"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *35
+        - *114
+        events: &126 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Ended: A}]
+        trace: &127
+        - *115
+        - *116
+        - *117
+        - *118
+        - [*119, 4]
+        reached: 0
+        exchanges: &128 [*65, *12]
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798674811.2749805, length: 0.6547520160675049}
+          changes: *120
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *19
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *22
+          fault: null
+          steps: *121
+          events: *122
+          trace: *123
+          reached: 0
+          exchanges: *124
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798674812.6762464, length: 0.8428878784179688}
+            changes: *120
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *30
+          fault: null
+          steps: *125
+          events: *126
+          trace: *127
+          reached: 0
+          exchanges: *128
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798674813.6934936, length: 0.6922512054443359}
+            changes: *120
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: &131 {order: [B, A], pauses: [*62], swaps_workers: false}
+            fault: null
+            steps: &132
+            - *113
+            - *129
+            - *130
+            - *114
+            - *35
+            events: &133 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Ended: B}]
+            trace: &134
+            - *115
+            - *116
+            - [&136 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&140 {id: *62, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - &141 [&137 {id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            reached: 1
+            exchanges: *128
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674812.008592, length: 0.5566072463989258}
+              changes: &135 [{table: *3, row: ["1", "4"], count: 1}, *14]
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays:
+          - plan: *131
+            fault: null
+            steps: *132
+            events: *133
+            trace: *134
+            reached: 1
+            exchanges: *128
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674814.5030277, length: 0.5837142467498779}
+              changes: *135
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*33], swaps_workers: false}
+            fault: null
+            steps: *125
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Waited: 4}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Ended: A}]
+            trace:
+            - *115
+            - *116
+            - *117
+            - [*136, 4]
+            - [*137, 3]
+            reached: 1
+            exchanges: *128
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674815.176989, length: 0.8325300216674805}
+              changes: *120
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*61], swaps_workers: false}
+            fault: null
+            steps:
+            - *113
+            - *138
+            - *114
+            - *139
+            - *35
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: A}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: B}]
+            trace:
+            - *115
+            - [*136, 2]
+            - [{id: *61, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [*140, 3]
+            - *141
+            reached: 1
+            exchanges: *128
+            endings: *17
+            logs: {}
+            state:
+              clock: {start: 1798674817.0526686, length: 0.5006487369537354}
+              changes: *120
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 3
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups:
+    - - race
+      - 1
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*61, *142], [*62, *143]]
+          naming_table: *144
+        fix: Untried
+  unchecked: []
+  independent: []
+  aborted: null
