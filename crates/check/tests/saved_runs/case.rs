@@ -20,6 +20,7 @@ struct CommandLine {
 
 pub struct Case {
     pub name: String,
+    pub truth: String,
     pub verdict: String,
     folder: String,
     arguments: String,
@@ -37,10 +38,11 @@ pub struct Report {
 pub fn all() -> Vec<Case> {
     let case = |line: &str| {
         let columns = Vec::from_iter(line.split('\t').map(str::to_owned));
-        let Ok([name, _, verdict, _, folder, arguments]) = <[String; 6]>::try_from(columns) else {
+        let Ok([name, truth, verdict, _, folder, arguments]) = <[String; 6]>::try_from(columns)
+        else {
             panic!("expected six columns: {line}");
         };
-        Case { name, verdict, folder, arguments }
+        Case { name, truth, verdict, folder, arguments }
     };
     fs::read_to_string(format!("{PROGRAMS}/cases.tsv")).unwrap().lines().skip(1).map(case).collect()
 }

@@ -3,6 +3,7 @@
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "the helpers of a test")]
 
+mod accuracy;
 mod case;
 mod claims;
 
@@ -91,6 +92,8 @@ fn every_case_has_its_verdict_and_its_snapshot() {
     assert_eq!(failed, [""; 0], "see \"Reviewing a changed snapshot\" in CONTRIBUTING.md");
     if reports.len() == cases.len() {
         assert_every_id_occurs(&reports);
+        accuracy::assert_published(&reports);
+        accuracy::assert_gaps_are_rare(&reports);
     }
 }
 
