@@ -1,7 +1,7 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all servers binary build test-build test test-slow test-current test-all \
   test-required test-exhaustive test-variants test-check test-check-app test-checkers test-client-cases test-other-cases case record-case \
-  test-nemesis lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
+  test-nemesis test-packages lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
 .NOTPARALLEL:
@@ -193,7 +193,7 @@ test: install-test test-build ## run unit tests and most integration tests, on r
 test-all: install-test-all test test-slow ## run `make test` and `make test-slow`
 
 test-slow: install-test-all ## run the slow tests
-	cargo test --quiet --locked --workspace --test it -- --ignored --skip exhaustive_
+	@scripts/test-stage $@
 
 test-required: install-test-all ## run the slow tests that every change must pass: tests/required.txt
 	@scripts/test-required
@@ -202,19 +202,16 @@ test-exhaustive: $(EXHAUSTIVE) ## run the daily tests: more seeds, libraries and
 
 # Five parts, so that each takes less than the 40 minutes of scripts/deadline.
 $(EXHAUSTIVE): install-test-all install-examples
-IGNORED := cargo test --quiet --locked --workspace --no-fail-fast --tests -- --ignored
 test-variants:
-	$(IGNORED) exhaustive_ --skip check:: --skip check_app::
-# Runs those of one module, without its cases.
-EXHAUSTIVE_IN = $(IGNORED) --exact $$($(IGNORED) --list exhaustive_ --skip check_app::cases:: | sed -n 's/^\($(1)::.*\): test$$/\1/p')
+	@scripts/test-stage $@
 test-check:
-	$(call EXHAUSTIVE_IN,check)
+	@scripts/test-stage $@
 test-check-app:
-	$(call EXHAUSTIVE_IN,check_app)
+	@scripts/test-stage $@
 test-client-cases:
-	$(IGNORED) check_app::cases::exhaustive_clients
+	@scripts/test-stage $@
 test-other-cases:
-	$(IGNORED) check_app::cases::exhaustive_kinds check_app::cases::exhaustive_on_mysql
+	@scripts/test-stage $@
 
 case record-case: install-backends install-check install-examples test-build
 CASES = scripts/pypi yaml pyyaml==6.0.3 && .venv/bin/python scripts/cases.py
@@ -271,6 +268,9 @@ DIST := cargo build --quiet --profile dist --locked
 packages: install-build ## build a wheel and an npm package with the binary, in target/packages
 	packaging/build-wheel dist
 	packaging/pack-npm
+
+test-packages: install-backends install-check packages ## install those packages outside the checkout, and run their examples
+	packaging/try-packages target/packages
 
 PROFILE := release
 soak bench bench-locks bench-databases: export PROFILE := $(PROFILE)

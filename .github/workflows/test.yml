@@ -49,7 +49,7 @@ jobs:
       matrix:
         stage:
           [test-slow, test-variants, test-check, test-check-app, test-client-cases, test-other-cases, test-nemesis,
-           test-current, compose-check, lint-features, bench-real-bugs, bare-machine]
+           test-current, test-packages, fuzz, compose-check, lint-features, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     # The stage's 40 minutes, and the build before it.
     timeout-minutes: 60

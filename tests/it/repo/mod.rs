@@ -8,4 +8,5 @@ mod documented_redis_commands;
 mod install;
 mod messages;
 mod metrics_document;
+mod stages;
 mod tidy;
