@@ -192,10 +192,6 @@ impl Recorder<'_, '_> {
 
         let (steps, exchanges, violation) = gate.take_recorded();
         let (request, body_problem) = relayed.take_request();
-        // The application may log the cause where Locklab does not see it.
-        if request.status == 500 {
-            self.testbed.context.files.borrow_mut().explain_mounts();
-        }
         let mut changes = Vec::new();
         let mut changes_schema = steps.iter().any(|step| step.statement.defeats_undo_log);
         for store in
@@ -227,6 +223,10 @@ impl Recorder<'_, '_> {
         });
         if self.testbed.context.project.runs_file.is_some() {
             self.selection.saved.push(SavedRequest::of(&observed, has_ended, is_partner));
+        }
+        // The application may log the cause where Locklab does not see it.
+        if observed.request.status == 500 {
+            self.testbed.context.files.borrow_mut().explain_mounts();
         }
         self.has_written |= observed.writes;
         if !has_ended {
