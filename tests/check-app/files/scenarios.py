@@ -205,6 +205,7 @@ def expect_restored_runs(project: Project) -> None:
 
 def volume(project: Project) -> None:
     project.mount_disk("media")
+    Path("media/lost+found").mkdir(0o700)
     project.create_media()
     expect_restored_runs(project)
 

@@ -29,7 +29,7 @@ pub(super) fn walk(root: &Path, access: Access, visit: &mut Visitor<'_>) -> io::
                 lent.push((path.clone(), metadata.permissions()));
             }
             visit(&relative, &metadata)?;
-            if metadata.is_dir() {
+            if metadata.is_dir() && !is_inaccessible(&path) {
                 for entry in fs::read_dir(&path)? {
                     pending.push(relative.join(entry?.file_name()));
                 }
@@ -42,6 +42,12 @@ pub(super) fn walk(root: &Path, access: Access, visit: &mut Visitor<'_>) -> io::
         fs::set_permissions(path, permissions).ok();
     }
     result
+}
+
+/// A folder that this user cannot enter, such as a volume's `lost+found`, is out of the commands'
+/// reach too, and counts as empty.
+fn is_inaccessible(folder: &Path) -> bool {
+    fs::metadata(folder.join(".")).is_err_and(|error| error.kind() == ErrorKind::PermissionDenied)
 }
 
 /// A file may be deleted at any time, which is no error.
