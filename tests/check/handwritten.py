@@ -247,6 +247,24 @@ def loser_overwrites() -> None:
         release()
 
 
+def loser_overwrites_before_del() -> None:
+    if redis("SET", "stock", f"host:{TOKEN}", "GET", "PX", TTL_MS) is None:
+        work()
+        redis("DEL", "stock")
+
+
+def takes_over_with_getset() -> None:
+    deadline = time.time_ns() // 1000 + TTL_MS * 1000
+    if redis("SETNX", "stock", deadline) == "0":
+        old = redis("GET", "stock")
+        if old is None or int(old) > time.time_ns() // 1000:
+            return
+        if redis("GETSET", "stock", deadline) != old:
+            return
+    work()
+    redis("DEL", "stock")
+
+
 def ranks_by_own_clock() -> None:
     take = """redis.call('ZADD', KEYS[1], ARGV[2], ARGV[1])
         if redis.call('ZRANK', KEYS[1], ARGV[1]) > 0 then
@@ -649,6 +667,24 @@ def timestamp_in_value() -> None:
     if redis("EVAL", take, 1, "stock", now, expiry) == "1":
         work()
         release(expiry)
+
+
+def counts_attempts() -> None:
+    take = """local count = redis.call('INCR', KEYS[1])
+        if count == 1 then redis.call('PEXPIRE', KEYS[1], ARGV[1]) end
+        return count"""
+    if redis("EVAL", take, 1, "stock", TTL_MS) == "1":
+        work()
+        redis("DEL", "stock")
+
+
+def lists_losers_in_value() -> None:
+    take = """if redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return 1 end
+        redis.call('APPEND', KEYS[1], ARGV[1]) return 0"""
+    if redis("EVAL", take, 1, "stock", TOKEN, TTL_MS) == "1":
+        work()
+        by_prefix = RELEASE.replace("'GET', KEYS[1]", "'GETRANGE', KEYS[1], 0, 15")
+        redis("EVAL", by_prefix, 1, "stock", TOKEN)
 
 
 def fenced(replicated: bool = False) -> None:

@@ -42,6 +42,7 @@ planted! {
     reads_before_acquire: "held", "before the read";
     loser_releases: "held", "only if you acquired it";
     loser_overwrites: "held", "a failed attempt changes nothing";
+    loser_overwrites_before_del: "held", "overwrote A's lock with a value of its own";
     exhaustive_ranks_by_own_clock: "race", "Count the holders with ZCARD";
     exists_then_set: "race", "Acquire in one command";
     fails_open: "down", "as a failed acquire";
@@ -138,6 +139,23 @@ heartbeats! {
 async fn takes_over_in_three_commands() {
     let worker = handwritten("takes_over_in_three_commands", 3_000);
     assert_fails(&["--only=handover", "--ttl=3s"], &worker, "handover", "in one Lua script").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_loser_of_a_takeover_overwrites_the_winner() {
+    let worker = handwritten("takes_over_with_getset", 3_000);
+    assert_fails(&["--only=handover", "--ttl=3s"], &worker, "handover", "a value of its own").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_loser_that_erases_no_token_passes() {
+    for lock in ["counts_attempts", "lists_losers_in_value"] {
+        let (code, report) =
+            report(&["--only=held,race", SHORT_PATIENCE], &handwritten(lock, LONG_TTL_MS)).await;
+        assert_eq!(code, 0, "{lock}: {report:#}");
+    }
 }
 
 macro_rules! correct {

@@ -65,6 +65,8 @@ pub(crate) struct Changes {
     pub effects: Vec<(KeyId, Effect)>,
     pub added: Vec<(KeyId, Vec<Entry>)>,
     pub removed: Vec<(KeyId, Vec<Entry>)>,
+    /// The start of each overwritten key's content, before and after.
+    pub contents: Vec<(KeyId, [String; 2])>,
 }
 
 impl Changes {
@@ -235,6 +237,10 @@ impl Keyspace {
             }
             let entries = items.iter().take(ENTRIES_MAX).map(|item| entry(&id, item)).collect();
             changes.compare(&id, old.as_ref().map_or(&BTreeSet::new(), |it| &it.entries), &entries);
+            let content = String::from_utf8_lossy(&content).into_owned();
+            if let Some(old) = old.as_ref().filter(|_| effect == Some(Effect::Overwritten)) {
+                changes.contents.push((id.clone(), [old.content.clone(), content.clone()]));
+            }
             let (mut ttl, mut ttl_set_at) =
                 old.map_or((None, sent), |old| (old.ttl, old.ttl_set_at));
             if ttl_effect.is_some() {
@@ -244,7 +250,6 @@ impl Keyspace {
             }
             changes.effects.extend(effect.map(|effect| (id.clone(), effect)));
             let expires_at = (pinned_expiry >= 0).then_some(pinned_expiry);
-            let content = String::from_utf8_lossy(&content).into_owned();
             self.has_timestamps |= timestamps::may_contain(&content);
             self.has_whole_seconds |=
                 timestamps::find(&content).iter().any(|it| it.has_second_resolution);

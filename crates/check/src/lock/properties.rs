@@ -3,7 +3,7 @@
 //! The judgement must be right for any order of steps and any stall. So a worker is accused only
 //! of what the record proves, and a lease that may have ended by the clock proves nothing.
 
-use std::slice::from_ref;
+use std::{collections::BTreeSet, slice::from_ref};
 
 use tokio::time::Instant;
 
@@ -581,20 +581,59 @@ impl<'a> Record<'a> {
             let detail = format!("{cause}, so a crashed holder's lock never expires under traffic");
             return Some(Violation::new(Trial::Crash, detail, Trial::Crash.fix(), step.finished()));
         }
-        let release = holder.worker.steps_in(Phase::Release).rfind(|it| it.was_executed())?;
-        let is_in_vain = holder
-            .worker
-            .steps_in(Phase::Release)
-            .all(|it| it.effect(keys).is_none() && (it.was_executed() || it.got_noscript()));
-        let is_loser = contender.entered.is_none() && step.reply_kind() == ReplyKind::Effective;
-        let is_in_time = self.profile.is_valid_at(release.finished() - earliest_clock_read(holder));
-        (step.stores(keys) && is_loser && is_in_vain && is_in_time).then(|| {
-            let detail = format!("{cause}, so that its release freed nothing");
-            let fix = "Compare and replace the value in one Lua script, so that a failed \
-                 attempt changes nothing.";
-            Violation::new(self.entry_trial(), detail, fix, release.finished())
+        let is_retry = |it: &Step| it.finished() > step.finished() && it.stores(keys);
+        let is_loser =
+            contender.entered.is_none() || contender.steps_in(Phase::Acquire).any(is_retry);
+        if !is_loser || !step.stores(keys) || step.reply_kind() != ReplyKind::Effective {
+            return None;
+        }
+        let is_in_time =
+            |step: &Step| self.profile.is_valid_at(step.finished() - earliest_clock_read(holder));
+        let release = || holder.worker.steps_in(Phase::Release);
+        let is_in_vain = contender.entered.is_none()
+            && release()
+                .all(|it| it.effect(keys).is_none() && (it.was_executed() || it.got_noscript()));
+        // The value of a run-once guard is no lease: only its presence counts.
+        let has_lost_lease = !self.is_run_once
+            && is_in_time(step)
+            && self.erases_token(step, contender, holder.worker);
+        let (detail, proof) = match release().rfind(|it| it.was_executed()) {
+            Some(last) if is_in_vain && is_in_time(last) => {
+                (format!("{cause}, so that its release freed nothing"), last)
+            }
+            _ if has_lost_lease => (format!("{cause} with a value of its own"), step),
+            _ => return None,
+        };
+        let fix = "Compare and replace the value in one Lua script, so that a failed \
+            attempt changes nothing.";
+        Some(Violation::new(self.entry_trial(), detail, fix, proof.finished()))
+    }
+
+    /// Whether `step` removed all of the lock's value that only `holder` had sent, such as a token or
+    /// a deadline. A contender that increments a counter, or adds itself as a waiter, does not.
+    fn erases_token(&self, step: &Step, contender: &History, holder: &History) -> bool {
+        let sent = |worker: &History| -> BTreeSet<String> {
+            let steps = worker.steps.iter().filter(|it| it.finished() <= step.finished());
+            let arguments = steps.clone().flat_map(|it| &it.arguments);
+            let arguments = arguments.flat_map(|it| words(&String::from_utf8_lossy(it)));
+            // The commands of a transaction are only in its text.
+            arguments.chain(steps.flat_map(|it| words(&it.text))).collect()
+        };
+        let own = &sent(holder) - &sent(contender);
+        let mut contents = step.reply.iter().flat_map(|reply| &reply.changes.contents);
+        contents.any(|(key, [before, after])| {
+            let token = &own & &words(before);
+            self.profile.keys.contains(key)
+                && !token.is_empty()
+                && token.is_disjoint(&words(after))
+                && !after.contains(before)
         })
     }
+}
+
+fn words(text: &str) -> BTreeSet<String> {
+    let words = text.split(|it: char| !it.is_alphanumeric()).filter(|word| !word.is_empty());
+    words.map(str::to_owned).collect()
 }
 
 /// A renewal or a release by a worker that no longer had the lock.
