@@ -55,6 +55,8 @@ struct Recorder<'r, 'a> {
     /// Whether a request may have written files since they were last read.
     has_written: bool,
     selection: Selection,
+    /// Every request, only for `--save-runs`.
+    saved: &'r mut Vec<SavedRequest>,
 }
 
 pub(crate) async fn record(
@@ -62,6 +64,7 @@ pub(crate) async fn record(
     settings: &RecordingSettings,
     relay: &mut PublicRelay,
     address: SocketAddr,
+    saved: &mut Vec<SavedRequest>,
 ) -> Measured<Selection> {
     let Runner { testbed, ignored, .. } = runner;
     testbed.gate().begin_recording(Slot::A);
@@ -74,6 +77,7 @@ pub(crate) async fn record(
         yielded: VecDeque::new(),
         has_written: true,
         selection: Selection::default(),
+        saved,
     };
     let failure = recorder.relay_all().await?;
     recorder.note_stray_steps();
@@ -222,7 +226,7 @@ impl Recorder<'_, '_> {
             yield_reason.or(schema).or(no_response).or(body_problem).map(str::to_owned)
         });
         if self.testbed.context.project.runs_file.is_some() {
-            self.selection.saved.push(SavedRequest::of(&observed, has_ended, is_partner));
+            self.saved.push(SavedRequest::of(&observed, has_ended, is_partner));
         }
         // The application may log the cause where Locklab does not see it.
         if observed.request.status == 500 {

@@ -19,7 +19,6 @@ use crate::app::{
     recording::{
         routes::Routes,
         row_use::{self, RowUse},
-        saved_requests::SavedRequest,
     },
     results::recording_summary::RecordingSummary,
     run::calibration::Calibration,
@@ -104,8 +103,6 @@ pub(crate) struct Selection {
     /// The routes of the requests that were meant to write, and succeeded, but changed nothing in
     /// their turn.
     pub effectless_routes: BTreeSet<String>,
-    /// Every request, only for `--save-runs`.
-    pub saved: Vec<SavedRequest>,
     pub(super) routes: Routes,
     /// Whether the first request with each signature was done with its response.
     signatures: BTreeMap<Signature, bool>,

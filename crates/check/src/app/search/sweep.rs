@@ -46,7 +46,8 @@ impl<'a> Check<'a> {
         let tables: Vec<_> =
             runner.testbed.stores.iter().flat_map(|store| store.tables.clone()).collect();
         runner.ignored.check(&tables)?;
-        let mut selection = recorder::record(runner, settings, relay, address).await?;
+        let mut selection =
+            recorder::record(runner, settings, relay, address, &mut self.saved_requests).await?;
         if selection.selected.is_empty() {
             return inconclusive(explain_empty(&selection, settings));
         }
@@ -73,7 +74,6 @@ impl<'a> Check<'a> {
         let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
         selection.summary.checked = checked.map(|(selected, _)| selected.name.clone()).collect();
         self.result.recording = Some(selection.summary);
-        self.saved_requests = selection.saved;
         Ok(())
     }
 
