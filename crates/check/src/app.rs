@@ -40,7 +40,7 @@ use tokio_util::sync::CancellationToken;
 
 use self::{
     diagnosis::explanation::Anomaly,
-    judge::{excuse::Excuse, gap::Gap},
+    judge::{tolerances::Excuse, gap::Gap},
     model::verdict::Verdict,
     project::settings::Isolation,
     search::saved_runs::SavedCheck,

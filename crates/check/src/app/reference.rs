@@ -9,7 +9,10 @@ use strum::VariantArray;
 
 use crate::app::{
     diagnosis::explanation::Anomaly,
-    judge::{excuse::Excuse, gap::Gap},
+    judge::{
+        gap::Gap,
+        tolerances::{TOLERANCES, Tolerance},
+    },
     model::{login::Login, statement::dialect::Dialect, verdict::Verdict},
     project::{cli_flags::CheckAppArgs, toml_file::ProjectFile},
     testbed::environment::{Addresses, Environment},
@@ -319,7 +322,12 @@ fn gap(gap: Gap) -> Vec<String> {
 
 #[test]
 fn the_reference_is_up_to_date() {
-    let excuse = |excuse: &Excuse| vec![id(excuse), format!("In a schedule, {excuse}.")];
+    let tolerance = |row: &Tolerance| {
+        vec![
+            row.excuse.map_or_else(|| "not counted".to_owned(), id),
+            format!("In a schedule, {}.", row.reason),
+        ]
+    };
     let sections = [
         ("{flags}", flags()),
         ("{keys}", keys("", project_key)),
@@ -340,7 +348,7 @@ fn the_reference_is_up_to_date() {
             ),
         ),
         ("{gaps}", table(&["gap", "meaning"], Gap::VARIANTS.iter().copied().map(gap))),
-        ("{excuses}", table(&["excuse", "meaning"], Excuse::VARIANTS.iter().map(excuse))),
+        ("{excuses}", table(&["excuse", "meaning"], TOLERANCES.iter().map(tolerance))),
     ];
     let page =
         sections.iter().fold(TEMPLATE.to_owned(), |page, (name, text)| page.replace(name, text));

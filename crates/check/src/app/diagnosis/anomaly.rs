@@ -14,12 +14,12 @@ use crate::app::{
     judge::{
         baseline::Baseline,
         comparison::{
-            difference::{Difference, DifferenceKind},
             record::Source,
+            record_diff::{DiffKind, RecordDiff},
         },
         gravity::Gravity,
+        harm::Harm,
         outcome::Run,
-        verdict_rules::Harm,
     },
     model::{
         ids::{Role, Slot},
@@ -43,7 +43,7 @@ pub(crate) struct Diagnosis {
     /// The cycle that the explanation describes, if it has one.
     pub cycle: Vec<Dependency>,
     /// The differences of the harm, the gravest first.
-    pub differences: Vec<Difference>,
+    pub differences: Vec<RecordDiff>,
 }
 
 impl Diagnosis {
@@ -104,7 +104,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
             Gravity::of(difference),
             difference.source == Source::Table,
             // Several rows too many are more than the trace of one step.
-            !matches!(difference.kind, DifferenceKind::Extra { count, serial_count } if count > serial_count + 1),
+            !matches!(difference.kind, DiffKind::Extra { count, serial_count } if count > serial_count + 1),
             !tables.contains(&table::word(&difference.name)),
         )
     });
@@ -243,7 +243,7 @@ fn retry(timeline: &Timeline<'_>, harm: &Harm) -> Option<Explanation> {
         timeline.is_lasting(*it) && if is_call { statement.kind == Kind::Call } else { is_target }
     };
     let [own, repeated] = Slot::OPERATIONS.map(|slot| timeline.of(slot).find(is_harmed));
-    let is_extra = matches!(first.kind, DifferenceKind::Extra { .. });
+    let is_extra = matches!(first.kind, DiffKind::Extra { .. });
     let (anomaly, cause, advice) = match (timeline.run.fault, is_call) {
         (_, true) if is_extra && first.source == Source::Call => (
             Anomaly::UnrecognizedRepeat,

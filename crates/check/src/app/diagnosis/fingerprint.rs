@@ -3,7 +3,7 @@
 use crate::{
     app::{
         diagnosis::anomaly::Diagnosis,
-        judge::{comparison::record::Source, outcome::Run, verdict_rules::Harm},
+        judge::{comparison::record::Source, harm::Harm, outcome::Run},
         model::statement::{
             parsed::Statement,
             reply::{Conflict, Reply},

@@ -6,11 +6,11 @@ use crate::app::{
     diagnosis::timeline::Timeline,
     judge::{
         comparison::{
-            difference::{Difference, DifferenceKind},
             record::Source,
+            record_diff::{DiffKind, RecordDiff},
         },
         gravity,
-        verdict_rules::Harm,
+        harm::Harm,
     },
     model::{
         statement::sql_facts::Verb,
@@ -20,7 +20,7 @@ use crate::app::{
 };
 
 pub(super) struct Harmed {
-    differences: Vec<Difference>,
+    differences: Vec<RecordDiff>,
     /// The tables at which a statement failed with a conflict, as words of a statement.
     failed: BTreeSet<String>,
 }
@@ -64,19 +64,17 @@ impl Harmed {
 
 /// The writes that left a difference: the last one of a wrong value, or each actor's last one of a
 /// row or a call too many.
-pub(super) fn damaging_writes(timeline: &Timeline<'_>, difference: &Difference) -> Vec<StepIndex> {
+pub(super) fn damaging_writes(timeline: &Timeline<'_>, difference: &RecordDiff) -> Vec<StepIndex> {
     let candidates = timeline
         .all()
         .rev()
         .filter(|step| writes(&timeline[*step], difference) && timeline.is_lasting(*step));
-    if let DifferenceKind::Extra { .. } = difference.kind {
+    if let DiffKind::Extra { .. } = difference.kind {
         let mut slots = BTreeSet::new();
         return candidates.filter(|step| slots.insert(timeline[*step].slot)).collect();
     }
     let has_key = |step: &StepIndex| {
-        if let (Source::Call, DifferenceKind::Changed { cells }) =
-            (difference.source, &difference.kind)
-        {
+        if let (Source::Call, DiffKind::Changed { cells }) = (difference.source, &difference.kind) {
             let text = &timeline[*step].statement.text;
             return cells
                 .iter()
@@ -91,7 +89,7 @@ pub(super) fn damaging_writes(timeline: &Timeline<'_>, difference: &Difference) 
 }
 
 /// Whether a statement is of the kind that can have caused a difference.
-fn writes(step: &Step, difference: &Difference) -> bool {
+fn writes(step: &Step, difference: &RecordDiff) -> bool {
     let statement = &step.statement;
     match difference.source {
         Source::Reply => false,
@@ -99,18 +97,18 @@ fn writes(step: &Step, difference: &Difference) -> bool {
         Source::Call | Source::Email => statement.call_name() == Some(&difference.name),
         Source::Table if statement.target != Some(table::word(&difference.name)) => false,
         Source::Table => match &difference.kind {
-            DifferenceKind::Changed { cells } => {
+            DiffKind::Changed { cells } => {
                 statement.is_insert()
                     || cells
                         .iter()
                         .any(|cell| statement.clauses.assigns(&cell.column.to_lowercase()))
             }
-            DifferenceKind::Extra { .. } => {
+            DiffKind::Extra { .. } => {
                 statement.is_insert()
                     || statement.clauses.assignments.is_empty()
                         && statement.facts.verb != Verb::Delete
             }
-            DifferenceKind::Missing { .. } | DifferenceKind::Deleted | DifferenceKind::Kept => true,
+            DiffKind::Missing { .. } | DiffKind::Deleted | DiffKind::Kept => true,
         },
     }
 }

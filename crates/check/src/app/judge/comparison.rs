@@ -4,11 +4,11 @@
 //! generated, or a time. Another run matches it if a one-to-one renaming of the generated values
 //! makes the two equal.
 
-pub(crate) mod difference;
 mod outline;
 mod padding;
 pub(crate) mod pattern;
 pub(crate) mod record;
+pub(crate) mod record_diff;
 pub(crate) mod shape;
 #[cfg(test)]
 mod tests;

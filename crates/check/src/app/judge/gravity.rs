@@ -7,10 +7,10 @@ use serde::Serialize;
 use crate::app::{
     judge::{
         comparison::{
-            difference::{Cell, Difference, DifferenceKind},
             record::Source,
+            record_diff::{Cell, DiffKind, RecordDiff},
         },
-        verdict_rules::Harm,
+        harm::Harm,
     },
     model::{ids::Role, verdict::Verdict},
 };
@@ -72,21 +72,19 @@ pub(crate) enum Gravity {
 }
 
 impl Gravity {
-    pub(crate) fn of(difference: &Difference) -> Self {
+    pub(crate) fn of(difference: &RecordDiff) -> Self {
         let is_negative = |text: &str| text.parse::<f64>().is_ok_and(|number| number < 0.0);
         match (&difference.kind, difference.source) {
             _ if is_log(&difference.name) => Self::Bookkeeping,
-            (DifferenceKind::Extra { .. }, Source::Call | Source::Email) => Self::Grave,
-            (DifferenceKind::Changed { cells }, _)
+            (DiffKind::Extra { .. }, Source::Call | Source::Email) => Self::Grave,
+            (DiffKind::Changed { cells }, _)
                 if cells
                     .iter()
                     .any(|cell| is_negative(&cell.value) && !is_negative(&cell.serial_value)) =>
             {
                 Self::Grave
             }
-            (DifferenceKind::Changed { cells }, Source::Table)
-                if cells.iter().all(is_bookkeeping) =>
-            {
+            (DiffKind::Changed { cells }, Source::Table) if cells.iter().all(is_bookkeeping) => {
                 Self::Bookkeeping
             }
             _ => Self::Usual,

@@ -11,7 +11,7 @@ use crate::{
     app::{
         judge::{
             comparison::record::{self, Record, Source},
-            excuse,
+            contention,
             outcome::{Outcome, Run, UnhandledError},
             stack_trace,
             success::Success,
@@ -90,7 +90,7 @@ impl Observer {
                     run.exchanges_of(role).next_back().and_then(|exchange| exchange.status);
                 outcome.refusals.insert(role, (status, ending.exit));
             }
-            if excuse::has_skipped_turn(run, role) {
+            if contention::has_skipped_turn(run, role) {
                 outcome.skipped.insert(role);
             }
             let is_conflict = |step: &Step| {
@@ -100,7 +100,7 @@ impl Observer {
                 outcome.contended.insert(role);
             }
             if let Some(error) = unhandled_error(run, role, ending) {
-                if excuse::has_given_up_waiting(run, role) {
+                if contention::has_given_up_waiting(run, role) {
                     outcome.timed_out.insert(role);
                 } else {
                     outcome.errors.insert(role, error);

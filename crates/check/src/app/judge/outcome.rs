@@ -51,7 +51,7 @@ pub(crate) struct Outcome {
     /// The operations that a server told of a conflict.
     pub contended: BTreeSet<Role>,
     pub errors: BTreeMap<Role, UnhandledError>,
-    /// The operations whose error does not count, because they gave up waiting for a paused one.
+    /// The operations that ended with an error because they gave up waiting for a lock.
     pub timed_out: BTreeSet<Role>,
     /// The changed rows, the outside calls, and the reply of each operation that succeeded.
     pub records: Vec<Record>,

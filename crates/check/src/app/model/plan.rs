@@ -98,3 +98,14 @@ pub(crate) struct Fault {
     pub step: Pause,
     pub kind: FaultKind,
 }
+
+/// What a run puts to the test. It decides which serial runs the run must end like.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Experiment {
+    /// Two operations at once must end as they do one after the other.
+    Interleave,
+    /// Two attempts must end as one does, also if a fault interrupts the first.
+    Retry(Option<FaultKind>),
+    /// An operation that reports success after a database error must have done its work.
+    FailedWrite,
+}

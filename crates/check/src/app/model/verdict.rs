@@ -48,6 +48,18 @@ pub(crate) enum Severity {
 }
 
 impl Verdict {
+    /// Whether `other` needs no finding of its own in a run with this verdict. Wrong rows do not hide
+    /// an error, because the user may allow or accept only them.
+    pub(crate) fn subsumes(self, other: Self) -> bool {
+        match other {
+            Self::Invariant => matches!(self, Self::Race | Self::LeaseExpired | Self::Retry),
+            Self::Leftover => self == Self::Invariant,
+            Self::Error => self == Self::Deadlock,
+            Self::Reply | Self::Cache => !matches!(self, Self::Reply | Self::Cache),
+            _ => false,
+        }
+    }
+
     pub(crate) fn severity(self, is_strict: bool, allowed: &[Self]) -> Severity {
         let usual = match self {
             Self::Order => Severity::Note,

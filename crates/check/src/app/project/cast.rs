@@ -4,8 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     model::{
+        history::History,
         ids::{Role, Slot},
-        plan::{Fault, Plan},
+        plan::{Experiment, Fault, FaultKind, Plan},
         replay_flag::Replay,
     },
     project::{operation::Operation, settings::Project},
@@ -50,6 +51,14 @@ impl<'a> Cast<'a> {
 
     pub(crate) fn operations(&self) -> impl Iterator<Item = (Role, &'a Operation)> + use<'a> {
         Role::OPERATIONS.into_iter().zip(self.operations)
+    }
+
+    pub(crate) fn experiment(&self, run: &History) -> Experiment {
+        match run.fault.map(|fault| fault.kind) {
+            Some(FaultKind::WriteError) => Experiment::FailedWrite,
+            fault if self.is_retry && run.plan.pauses.is_empty() => Experiment::Retry(fault),
+            _ => Experiment::Interleave,
+        }
     }
 
     /// The value of `BUYER` for an operation.

@@ -12,8 +12,8 @@ use crate::app::{
     },
     judge::{
         comparison::{
-            difference::{Cell, Difference, DifferenceKind},
             record::Source,
+            record_diff::{Cell, DiffKind, RecordDiff},
         },
         gravity::{Gravity, Tier},
     },
@@ -109,7 +109,7 @@ pub(super) fn is_notable(finding: &Finding) -> bool {
     let goes_backwards = |cell: &Cell| {
         stage(&cell.value).zip(stage(&cell.serial_value)).is_some_and(|(one, other)| one != other)
     };
-    let has_status = |difference: &Difference| matches!(&difference.kind, DifferenceKind::Changed { cells } if cells.iter().any(goes_backwards));
+    let has_status = |difference: &RecordDiff| matches!(&difference.kind, DiffKind::Changed { cells } if cells.iter().any(goes_backwards));
     finding.severity != Severity::Note || finding.harm.differences.iter().any(has_status)
 }
 

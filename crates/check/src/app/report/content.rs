@@ -6,7 +6,7 @@ use serde::Serialize;
 use crate::{
     app::{
         diagnosis::{explanation::Anomaly, graph::DependencyKind, source_files::SourceLine},
-        judge::{comparison::difference::Difference, excuse::Excuse, gap::Gap, gravity::Tier},
+        judge::{comparison::record_diff::RecordDiff, gap::Gap, gravity::Tier, tolerances::Excuse},
         model::{
             step::StepIndex,
             verdict::{Severity, Verdict},
@@ -224,7 +224,7 @@ impl FindingContent {
 pub(super) struct DifferenceContent {
     pub text: String,
     #[serde(flatten)]
-    pub difference: Difference,
+    pub difference: RecordDiff,
 }
 
 #[derive(Debug, Serialize)]

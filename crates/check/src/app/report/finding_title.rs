@@ -6,8 +6,8 @@ use crate::{
     app::{
         judge::{
             comparison::{
-                difference::{Cell, Difference, DifferenceKind},
                 record::{CALL_ORDER, Source},
+                record_diff::{Cell, DiffKind, RecordDiff},
             },
             gravity,
             outcome::{Run, UnhandledError},
@@ -50,7 +50,7 @@ pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
     contents
 }
 
-fn describe(difference: &Difference, contrast: &str) -> String {
+fn describe(difference: &RecordDiff, contrast: &str) -> String {
     let name = shorten(&difference.name, 60);
     let values = difference.row.iter().filter(|(_, it)| !it.is_empty()).take(COLUMNS_MAX);
     let row = values
@@ -58,8 +58,7 @@ fn describe(difference: &Difference, contrast: &str) -> String {
         .collect::<Vec<_>>()
         .join(", ");
     match &difference.kind {
-        DifferenceKind::Extra { count, serial_count }
-        | DifferenceKind::Missing { count, serial_count } => {
+        DiffKind::Extra { count, serial_count } | DiffKind::Missing { count, serial_count } => {
             let counted = |one, many| counted(*count as u64, one, many);
             match difference.source {
                 Source::Call => format!(
@@ -76,15 +75,15 @@ fn describe(difference: &Difference, contrast: &str) -> String {
                 ),
             }
         }
-        DifferenceKind::Deleted => format!("{name} lost its row ({row}); {contrast}, it stays"),
-        DifferenceKind::Kept => format!("{name} still has its row ({row}); {contrast}, it is gone"),
-        DifferenceKind::Changed { cells }
+        DiffKind::Deleted => format!("{name} lost its row ({row}); {contrast}, it stays"),
+        DiffKind::Kept => format!("{name} still has its row ({row}); {contrast}, it is gone"),
+        DiffKind::Changed { cells }
             if difference.source == Source::Call
                 && cells.iter().all(|cell| cell.column == CALL_ORDER) =>
         {
             format!("the calls of {name} overwrite each other, and the wrong one arrived last")
         }
-        DifferenceKind::Changed { cells } => {
+        DiffKind::Changed { cells } => {
             let cell = |cell: &Cell| {
                 let [value, serial] = excerpts(&cell.value, &cell.serial_value);
                 // Masks can make them equal.

@@ -7,8 +7,8 @@ use locklab_report::counted;
 use crate::{
     app::{
         judge::{
-            excuse::Excuse,
             gap::{Gap, Gaps},
+            tolerances::Excuse,
         },
         report::content::Tally,
         results::{
@@ -141,7 +141,7 @@ pub(super) fn excuses(pairs: &[&PairResult<'_>]) -> Vec<Tally<Excuse>> {
     let tally = |(excuse, count): (Excuse, usize)| Tally {
         id: excuse,
         count,
-        text: format!("in {}, {excuse}", counted(count as u64, "schedule", "schedules")),
+        text: format!("in {}, {}", counted(count as u64, "schedule", "schedules"), excuse.reason()),
     };
     counts.into_iter().map(tally).collect()
 }

@@ -7,7 +7,7 @@ use maud::{Markup, PreEscaped, html};
 
 use crate::{
     app::{
-        judge::comparison::difference::DifferenceKind,
+        judge::comparison::record_diff::DiffKind,
         model::verdict::Severity,
         report::content::{Conclusion, Content, DifferenceContent, FindingContent, Line},
     },
@@ -129,16 +129,16 @@ fn values(DifferenceContent { difference, .. }: &DifferenceContent) -> Markup {
         .collect::<Vec<_>>()
         .join(", ");
     let kind = match difference.kind {
-        DifferenceKind::Extra { .. } => "extra",
-        DifferenceKind::Missing { .. } => "missing",
-        DifferenceKind::Deleted => "deleted",
-        DifferenceKind::Kept => "not deleted",
-        DifferenceKind::Changed { .. } => "changed",
+        DiffKind::Extra { .. } => "extra",
+        DiffKind::Missing { .. } => "missing",
+        DiffKind::Deleted => "deleted",
+        DiffKind::Kept => "not deleted",
+        DiffKind::Changed { .. } => "changed",
     };
     html! {
         pre.output {
             (difference.name) ", " (kind) ": " (row)
-            @if let DifferenceKind::Changed { cells } = &difference.kind {
+            @if let DiffKind::Changed { cells } = &difference.kind {
                 @for cell in cells {
                     "\n" (cell.column) (cell.path) "\n  this run: " (cell.value) "\n  serial:   " (cell.serial_value)
                 }

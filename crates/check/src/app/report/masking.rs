@@ -7,8 +7,8 @@ use crate::{
     app::{
         judge::{
             comparison::{
-                difference::{Cell, Difference, DifferenceKind},
                 record::Source,
+                record_diff::{Cell, DiffKind, RecordDiff},
             },
             outcome::Run,
         },
@@ -109,16 +109,16 @@ fn mask_redis(secrets: &Secrets, text: &str) -> String {
 }
 
 /// The comparison decodes values such as sessions. Of those, only the part that differs is shown.
-fn mask_difference(difference: &mut Difference, run: &Run, secrets: &Secrets) {
-    let Difference { source, name, row, kind, .. } = difference;
+fn mask_difference(difference: &mut RecordDiff, run: &Run, secrets: &Secrets) {
+    let RecordDiff { source, name, row, kind, .. } = difference;
     for (column, value) in row {
         *value = secrets.mask_value(value);
         if value.len() > DECODED_MAX && is_stored_encoded(run, name, column) {
             *value = format!("<{} decoded bytes>", value.len());
         }
     }
-    if let DifferenceKind::Changed { cells } = kind {
-        for Cell { column, path, value, serial_value } in cells {
+    if let DiffKind::Changed { cells } = kind {
+        for Cell { column, path, value, serial_value, .. } in cells {
             *path = secrets.mask_output(path);
             *value = secrets.mask_value(value);
             *serial_value = secrets.mask_value(serial_value);

@@ -152,7 +152,7 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
     let generated: BTreeSet<String> = check
         .pairs
         .iter()
-        .flat_map(|it| &it.baseline.judge.references)
+        .flat_map(|it| &it.baseline.references.all)
         .flat_map(|it| it.pattern.generated())
         .collect();
     add(
@@ -162,7 +162,7 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
             format!("{it}. These are compared by renaming, or as offsets from the start")
         }),
     );
-    let references = check.pairs.iter().flat_map(|pair| &pair.baseline.judge.references);
+    let references = check.pairs.iter().flat_map(|pair| &pair.baseline.references.all);
     let cells: BTreeSet<String> =
         references.flat_map(|it| it.pattern.uncompared()).map(|cell| cell.to_string()).collect();
     add("Any value matches", true, Some(list(Vec::from_iter(cells))));

@@ -13,10 +13,11 @@ use crate::app::{
         source_lines::SourceLines,
     },
     judge::{
-        baseline::{Baseline, Known},
+        baseline::Baseline,
         gravity::{Gravity, Tier},
+        harm::Harm,
         outcome::Run,
-        verdict_rules::Harm,
+        suspects::Known,
     },
     model::{
         statement::parsed::Label,

@@ -10,13 +10,15 @@ use serde::{Deserialize, Serialize};
 use crate::app::{
     diagnosis::{anomaly, fingerprint},
     judge::{
-        baseline::{Baseline, Confirmation},
+        baseline::Baseline,
         blind_spot,
         evidence::{Entry, Examination},
-        excuse::Excuse,
         gap::{self, Gap, Gaps},
+        harm::Harm,
         outcome::Run,
-        verdict_rules::Harm,
+        serial_orders,
+        suspects::{self, Confirmation},
+        tolerances::Excuse,
     },
     model::{
         coverage::Coverage,
@@ -118,14 +120,15 @@ impl<'a> PairResult<'a> {
         self.stalled += if run.has_stalled() { *count } else { 0 };
         self.has_closed_procedure |= has_closed_procedure(run);
         gap::add_of_run(&mut self.gaps, run);
-        let confirmation = self.baseline.confirm(examination, &self.findings);
-        let excuse = match confirmation {
-            Confirmation::Cleared(excuse) => {
-                blind_spot::add_of_pass(&mut self.gaps, &self.baseline, run, excuse);
-                excuse
+        let confirmation = suspects::confirm(&self.baseline, examination, &self.findings);
+        let mut excuse = None;
+        if let Confirmation::Passed(judgement) = &confirmation {
+            excuse = judgement.excuses.first().copied();
+            for (gap, subjects) in judgement.gaps.clone() {
+                gap::add(&mut self.gaps, gap, subjects);
             }
-            _ => None,
-        };
+            blind_spot::add_of_pass(&mut self.gaps, &self.baseline, run);
+        }
         if let Some(evidence) = &mut self.baseline.evidence {
             evidence.add_schedule(
                 examination,
@@ -134,7 +137,7 @@ impl<'a> PairResult<'a> {
         }
         match confirmation {
             Confirmation::Known => {}
-            Confirmation::Cleared(_) => {
+            Confirmation::Passed(_) => {
                 self.conflicts.extend(run.conflicts());
                 excuse
                     .into_iter()
@@ -160,7 +163,7 @@ impl<'a> PairResult<'a> {
         if let Some(evidence) = &mut self.baseline.evidence {
             evidence.entries.push(Entry::Orders);
         }
-        if let Some(harm) = self.baseline.judge.order_dependence() {
+        if let Some(harm) = serial_orders::order_dependence(&self.baseline.references) {
             self.add_finding(harm, self.baseline.starting_with(Role::B).clone(), self.schedules());
         }
     }

@@ -1,7 +1,7 @@
 //! Makes the runs that can clear a suspect schedule before it is reported: more serial runs, and
 //! replays of the schedule.
 
-use std::iter;
+use std::{collections::BTreeMap, iter};
 
 use tokio::time::{self, Duration};
 
@@ -9,17 +9,19 @@ use crate::{
     app::{
         diagnosis::{anomaly, explanation::Anomaly},
         judge::{
-            baseline::{Baseline, Known},
+            baseline::Baseline,
             evidence::Examination,
-            excuse,
+            harm::Harm,
             outcome::Run,
-            verdict_rules::Harm,
+            suspects::{self, Known},
         },
         model::{
             clock::{self, Clock},
+            history::Event,
             ids::Role,
-            plan::{Pause, Plan},
+            plan::{Experiment, Pause, Plan},
             statement::reply::Conflict,
+            step::StepIndex,
             verdict::Verdict,
         },
         run::{
@@ -62,18 +64,18 @@ pub(super) async fn investigate(
     let earlier_runs = runner.runs;
     serial_runs::complete(runner, baseline, run).await?;
     let run = &mut *run;
-    let Some(suspect) = baseline.new_harms(run, known).into_iter().next() else { return Ok(()) };
+    let Some(suspect) = suspects::new_harm(baseline, run, &[], known) else { return Ok(()) };
     runner.testbed.context.progress("Confirming what was found");
     if suspect.verdict == Verdict::Leftover {
         add_request_orders(runner, baseline, run).await?;
     }
     let run = &*run;
-    let worst = |baseline: &Baseline<'_>| baseline.new_harms(run, known).into_iter().next();
     if suspect.verdict == Verdict::Error {
         *controls = control_runs(runner, baseline, run).await?;
-        if baseline.is_pause_timeout(&suspect, run, controls) {
-            return Ok(());
-        }
+    }
+    let worst = |baseline: &Baseline<'_>| suspects::new_harm(baseline, run, controls, known);
+    if worst(baseline).is_none() {
+        return Ok(());
     }
     let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
     if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::Invariant)
@@ -91,7 +93,7 @@ pub(super) async fn investigate(
             let left = DETERMINISTIC_RUNS.saturating_sub(runner.runs - earlier_runs);
             let count =
                 left.clamp(*DETERMINISTIC_REPLAYS.start(), *DETERMINISTIC_REPLAYS.end()) as usize;
-            while replays.iter().all(|replay| baseline.shows_again(&harm, replay)) {
+            while replays.iter().all(|replay| suspects::shows_again(baseline, &harm, replay)) {
                 if replays.len() == count {
                     return Ok(());
                 }
@@ -107,9 +109,9 @@ pub(super) async fn investigate(
 
     let Some(harm) = worst(baseline) else { return Ok(()) };
     let job_gap = runner.calibration.timing.job_gap;
-    let varies = baseline.judge.depends_on_chance() || baseline.order_varies;
+    let varies = baseline.references.depends_on_chance() || baseline.order_varies;
     let replays_max = if varies { VARYING_REPLAYS_MAX } else { REPLAYS_MAX };
-    while replays.len() < replays_max && !baseline.is_reproduced(&harm, replays) {
+    while replays.len() < replays_max && !suspects::is_reproduced(baseline, &harm, replays) {
         replays.push(runs::run_under(runner, baseline, &run.plan, &conditions).await?);
     }
     *has_late_job = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
@@ -133,8 +135,8 @@ async fn control_runs(
     run: &Run,
 ) -> Measured<Vec<Run>> {
     let mut controls = Vec::new();
-    for role in baseline.judge.new_errors(&run.outcome).into_keys() {
-        let delays = excuse::delays(run, role);
+    for role in baseline.references.new_errors(&run.outcome).into_keys() {
+        let delays = delays(run, role);
         // An error of the database has its cause on record.
         if !delays.is_empty() && run.steps_of(role).all(|step| step.reply.conflict().is_none()) {
             let conditions = Conditions { delays, ..Conditions::default() };
@@ -155,7 +157,8 @@ async fn enclose(
     nearest: &Plan,
     is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
 ) -> Measured<()> {
-    let others = baseline.judge.peer_plans(&run.outcome).into_iter().filter(|plan| plan != nearest);
+    let others =
+        baseline.references.peer_plans(&run.outcome).into_iter().filter(|plan| plan != nearest);
     let mut plans: Vec<Plan> = iter::once(nearest.clone()).chain(others).collect();
     // In runs within one second, a time in whole seconds looks like a constant.
     let first = baseline.serial.iter().find(|first| first.plan == *nearest);
@@ -180,7 +183,7 @@ async fn enclose(
 /// Whether neither a clock nor chance can explain a harm, so that no further serial run is needed.
 fn is_deterministic(baseline: &Baseline<'_>) -> bool {
     baseline.is_clock_free()
-        && !baseline.judge.depends_on_chance()
+        && !baseline.references.depends_on_chance()
         && !baseline.order_varies
         && !baseline.cast.has_workers
 }
@@ -196,7 +199,7 @@ async fn repeat_serial_runs(
     let mut repeats: Vec<(Plan, Pace)> = Vec::new();
     let first = nearest.order.first().copied().unwrap_or(Role::A);
     let [own, mirrored] = [first, first.other()].map(|it| baseline.cast.starting_with(it));
-    let is_retry = baseline.cast.is_retry && run.plan.pauses.is_empty();
+    let is_retry = baseline.cast.experiment(run) != Experiment::Interleave;
     if is_retry {
         repeats.push((nearest.clone(), Pace::Usual));
     } else if !baseline.varied.contains(&own) {
@@ -217,13 +220,16 @@ async fn repeat_serial_runs(
         CHANCE_SAMPLES
     };
     for plan in plans.into_iter().cycle().take(samples) {
-        if !baseline.judge.depends_on_chance() || !is_suspect(baseline) {
+        if !baseline.references.depends_on_chance() || !is_suspect(baseline) {
             break;
         }
         sample(runner, baseline, plan, Pace::Usual).await?;
-        if baseline.judge.references.iter().filter(|it| it.plan == *plan).count() > OUTCOMES_MAX {
-            let subjects =
-                baseline.harms(run).iter().flat_map(Harm::subjects).collect::<Vec<_>>().join(",");
+        if baseline.references.all.iter().filter(|it| it.plan == *plan).count() > OUTCOMES_MAX {
+            let subjects = suspects::harms(baseline, run)
+                .iter()
+                .flat_map(Harm::subjects)
+                .collect::<Vec<_>>()
+                .join(",");
             return inconclusive(format!(
                 "identical runs without concurrency keep changing different rows. If a random choice \
                  or a background job causes that, pass --ignore {subjects}, and test those rows with \
@@ -267,4 +273,14 @@ async fn add_request_orders(
 fn request_starts(run: &Run, role: Role) -> Vec<Pause> {
     let steps: Vec<_> = run.performed().filter(|(it, _)| it.id.actor == role).collect();
     steps.windows(2).filter(|it| it[0].1.request != it[1].1.request).map(|it| it[1].0.id).collect()
+}
+
+/// The steps of an operation that a pause has delayed, each with how long it took.
+fn delays(run: &Run, role: Role) -> BTreeMap<Pause, Duration> {
+    let is_delayed = |index: StepIndex| {
+        run.events.iter().any(|event| [Event::Paused(index), Event::Waited(index)].contains(event))
+    };
+    let own =
+        run.trace.iter().filter(|(traced, index)| traced.id.actor == role && is_delayed(*index));
+    own.map(|(traced, index)| (traced.id, run.steps[*index].latency)).collect()
 }

@@ -5,11 +5,14 @@ use std::collections::BTreeSet;
 use crate::{
     app::{
         diagnosis::explanation::{Candidate, FixResult, Trial},
-        judge::{baseline::Baseline, gravity::Tier, outcome::Run},
+        judge::{
+            baseline::Baseline, gravity::Tier, judgement, outcome::Run, suspects,
+            tolerances::Reruns,
+        },
         model::{
             coverage::Shard,
             ids::Role,
-            plan::Plan,
+            plan::{Experiment, Plan},
             statement::{parsed::Label, reply::Conflict},
             step::Step,
             verdict::Severity,
@@ -40,7 +43,7 @@ impl FixTrial<'_, '_> {
         for first in Role::OPERATIONS {
             let plan = self.baseline.cast.starting_with(first);
             let mut references =
-                self.baseline.judge.references.iter().filter(|reference| reference.plan == plan);
+                self.baseline.references.all.iter().filter(|reference| reference.plan == plan);
             if !self.baseline.is_clock_free()
                 || references.any(|reference| reference.samples.len() < 2)
             {
@@ -155,7 +158,9 @@ impl FixTrial<'_, '_> {
             }
             let before = self.baseline.starting_with(first);
             if run.outcome.succeeded != before.outcome.succeeded
-                || !self.baseline.judge.judge(&run.outcome).is_empty()
+                || !judgement::judge(&run, Experiment::Interleave, self.baseline, Reruns::default())
+                    .harms
+                    .is_empty()
             {
                 let is_rejected = run
                     .steps
@@ -220,7 +225,7 @@ impl FixTrial<'_, '_> {
     ) -> Measured<Option<Trial>> {
         serial_runs::complete(self.runner, self.baseline, &mut run).await?;
         let conflicts = run.conflicts();
-        for found in self.baseline.harms(&run) {
+        for found in suspects::harms(self.baseline, &run) {
             let is_rejection = Tier::of(&found) == Tier::Error && !conflicts.is_empty();
             // A fix may turn the error into one that a retry resolves.
             let is_other_error =

@@ -11,7 +11,10 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        judge::{evidence::Examination, excuse::Excuse, outcome::Run, verdict_rules::Harm},
+        judge::{
+            evidence::Examination, harm::Harm, outcome::Run, serial_orders, suspects,
+            tolerances::Excuse,
+        },
         model::{
             coverage::Budget,
             ids::{Role, Slot},
@@ -194,7 +197,7 @@ impl Search<'_, '_> {
             .map(|pause| present_id(*pause, baseline.starting_with(replay.first)))
             .collect();
         let plan = Plan { pauses, ..self.plan_with(replay.fault, replay.first) };
-        let varies = baseline.order_varies || baseline.judge.depends_on_chance();
+        let varies = baseline.order_varies || baseline.references.depends_on_chance();
         let conditions =
             self.conditions(replay.fault.map(|fault| Fault {
                 step: present_id(fault.step, baseline.alone(Role::A)),
@@ -388,7 +391,9 @@ impl Search<'_, '_> {
         // A time or a token may look like a value that depends on the order, until it is repeated.
         for first in Role::OPERATIONS {
             let baseline = &mut self.result.baseline;
-            if baseline.cast.is_retry || baseline.judge.order_dependence().is_none() {
+            if baseline.cast.is_retry
+                || serial_orders::order_dependence(&baseline.references).is_none()
+            {
                 return Ok(());
             }
             let plan = baseline.cast.starting_with(first);
@@ -426,7 +431,7 @@ impl Search<'_, '_> {
             let is_same = |it: &Harm| {
                 it.verdict == finding.harm.verdict && finding.harm.is_covered_by([it].into_iter())
             };
-            if baseline.harms(&run).iter().any(is_same) {
+            if suspects::harms(baseline, &run).iter().any(is_same) {
                 failing = middle;
             } else {
                 passing = middle;

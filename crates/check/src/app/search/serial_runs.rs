@@ -6,11 +6,19 @@ use crate::{
     app::{
         judge::{
             baseline::Baseline,
+            gap::Gap,
+            judgement::{self, Judgement},
             observation::Observer,
-            outcome::Run,
+            outcome::{Outcome, Run},
             repeatability::{self, are_alike},
+            suspects,
+            tolerances::Reruns,
         },
-        model::{ids::Role, plan::Plan, step::Step},
+        model::{
+            ids::{Role, Slot},
+            plan::{Experiment, Plan},
+            step::Step,
+        },
         project::cast::Cast,
         run::{
             actors::{Conditions, Pace},
@@ -101,13 +109,15 @@ pub(super) async fn complete(
     run: &mut Run,
 ) -> Measured<()> {
     let mut tried = BTreeSet::new();
-    while !baseline.harms(run).is_empty()
-        || !baseline.judge.unusual_messages(&run.outcome).is_empty()
-    {
-        let unlearned = baseline.unlearned_orders(run);
+    let is_unusual = |judgement: Judgement| {
+        !judgement.harms.is_empty() || judgement.gaps.contains_key(&Gap::UncomparedEffect)
+    };
+    let experiment = baseline.cast.experiment(run);
+    while is_unusual(judgement::judge(run, experiment, baseline, Reruns::default())) {
+        let unlearned = unlearned_orders(baseline, run);
         let is_unmatched =
-            baseline.judge.matching(&run.outcome).is_empty() && !run.plan.pauses.is_empty();
-        let missing = if is_unmatched { baseline.missing_orders(run) } else { Vec::new() };
+            baseline.references.matching(&run.outcome).is_empty() && !run.plan.pauses.is_empty();
+        let missing = if is_unmatched { missing_orders(baseline, run) } else { Vec::new() };
         let mut plans = unlearned
             .into_iter()
             .map(|plan| (plan, true))
@@ -119,6 +129,44 @@ pub(super) async fn complete(
         }
     }
     Ok(())
+}
+
+/// The serial orders that could match a run if their generated values were known.
+fn unlearned_orders(baseline: &Baseline<'_>, run: &Run) -> Vec<Plan> {
+    let mut plans = baseline.references.unlearned(&run.outcome);
+    // The operation that was paused mostly ends last.
+    plans.sort_by_key(|plan| plan.order.first() == run.plan.order.first());
+    // A retry is compared with one run, whichever of its two attempts succeed.
+    if baseline.cast.experiment(run) != Experiment::Interleave {
+        let compared = suspects::harms(baseline, run).into_iter().map(|harm| harm.nearest);
+        plans.splice(..0, compared.filter(|plan| baseline.references.has_single_sample(plan)));
+    }
+    plans
+}
+
+/// The serial orders that have not run yet, and that could end as this run did.
+fn missing_orders(baseline: &Baseline<'_>, run: &Run) -> Vec<Plan> {
+    let cast = &baseline.cast;
+    let Outcome { succeeded, skipped, .. } = &run.outcome;
+    let active = succeeded - skipped;
+    let mut plans = Vec::new();
+    if run.steps.iter().any(|step| step.slot == Slot::Worker2 && !step.is_poll && step.has_effect())
+    {
+        plans.push(Plan { swaps_workers: true, ..cast.starting_with(Role::A) });
+    }
+    if active.len() < 2 {
+        let candidates =
+            Role::OPERATIONS.into_iter().filter(|role| active.is_empty() || active.contains(role));
+        plans.extend(candidates.map(|role| cast.alone(role)));
+    }
+    if cast.has_workers {
+        plans.extend(Role::OPERATIONS.map(|first| cast.order(&[first, first.other()], 2)));
+    }
+    if active.is_empty() && cast.has_prepare() {
+        plans.push(Plan::serial(&[]));
+    }
+    plans.retain(|plan| baseline.serial.iter().all(|run| run.plan != *plan));
+    plans
 }
 
 /// Whether the first order still ends as it did. If not, the applications are restarted from now on.

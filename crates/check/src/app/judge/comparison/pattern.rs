@@ -11,9 +11,9 @@ use serde_json::Value;
 
 use crate::app::{
     judge::comparison::{
-        difference::{Cell, Difference},
         padding::Padding,
         record::{Effect, Record, Source, text},
+        record_diff::{Cell, RecordDiff},
         shape::{Learner, Matcher, Shape},
         tokens,
         variables::{Renaming, Variables},
@@ -43,7 +43,7 @@ struct Item {
     sample: Record,
 }
 
-#[derive(Debug, Clone)]
+#[derive(Debug, Clone, Default)]
 pub(crate) struct Pattern {
     /// The most specific ones come first, so that they bind the variables.
     items: Vec<Item>,
@@ -69,7 +69,7 @@ impl fmt::Display for Uncompared {
 
 impl Uncompared {
     /// Whether it is this cell as a whole, and not a member of its JSON.
-    pub(crate) fn is(&self, difference: &Difference, cell: &Cell) -> bool {
+    pub(crate) fn is(&self, difference: &RecordDiff, cell: &Cell) -> bool {
         let is_same_row = |key: &String| {
             let has = |(name, value): &(String, String)| {
                 key.split(", ").any(|it| it == format!("{name}={value}"))

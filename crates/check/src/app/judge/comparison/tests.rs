@@ -8,9 +8,9 @@ use rand::{RngExt, SeedableRng, rngs::SmallRng};
 
 use crate::app::{
     judge::comparison::{
-        difference::DifferenceKind,
         pattern::{Pattern, Sample},
         record::{self, Record},
+        record_diff::DiffKind,
     },
     model::{
         clock::Clock,
@@ -59,7 +59,7 @@ fn differences(serial: [&[&str]; 2], run: &[&str]) -> Vec<String> {
     let differences = pattern.differences(run, false);
     assert!(!differences.is_empty(), "a mismatch has no explanation");
     let words = differences.into_iter().flat_map(|it| match it.kind {
-        DifferenceKind::Changed { cells } => {
+        DiffKind::Changed { cells } => {
             let cells = cells.into_iter();
             cells
                 .map(|c| {

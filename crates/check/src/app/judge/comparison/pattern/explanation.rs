@@ -4,8 +4,8 @@ use serde_json::Value;
 
 use super::{Item, Pattern, Sample, group, groups};
 use crate::app::judge::comparison::{
-    difference::{Cell, Difference, DifferenceKind},
     record::{Effect, Record, Source, text},
+    record_diff::{Cell, DiffKind, RecordDiff},
     shape::{Matcher, Shape, reported},
 };
 
@@ -16,7 +16,7 @@ const CANDIDATES_MAX: usize = 300;
 
 impl Pattern {
     /// The differences in the rows and calls, or else in the replies.
-    pub(crate) fn differences(&self, run: Sample<'_>, in_replies: bool) -> Vec<Difference> {
+    pub(crate) fn differences(&self, run: Sample<'_>, in_replies: bool) -> Vec<RecordDiff> {
         let records = self.padding.apply(run.records);
         let run = Sample { records: &records, ..run };
         // A wrong reference is looked for only if all else is equal, because it would add noise.
@@ -28,7 +28,7 @@ impl Pattern {
         Some(explain(false)).filter(|it| !it.is_empty()).unwrap_or_else(|| explain(true))
     }
 
-    fn explain(&self, run: Sample<'_>, matcher: &mut Matcher<'_>) -> Vec<Difference> {
+    fn explain(&self, run: Sample<'_>, matcher: &mut Matcher<'_>) -> Vec<RecordDiff> {
         let mut groups = groups(run.records.iter());
         let mut items: Vec<&Item> = self.items.iter().collect();
         items.retain(|item| {
@@ -48,7 +48,7 @@ impl Pattern {
             let kind = match cells.min_by_key(|(cells, _)| cells.len()) {
                 Some((cells, index)) => {
                     items.remove(index);
-                    DifferenceKind::Changed { cells }
+                    DiffKind::Changed { cells }
                 }
                 None => self.unpaired(run, None, Some(record), matcher),
             };
@@ -58,7 +58,7 @@ impl Pattern {
             differences
                 .push(difference(&item.sample, self.unpaired(run, Some(item), None, matcher)));
         }
-        differences.retain(|it| it.kind != DifferenceKind::Changed { cells: Vec::new() });
+        differences.retain(|it| it.kind != DiffKind::Changed { cells: Vec::new() });
         differences
     }
 
@@ -69,9 +69,9 @@ impl Pattern {
         item: Option<&Item>,
         record: Option<&Record>,
         matcher: &mut Matcher<'_>,
-    ) -> DifferenceKind {
+    ) -> DiffKind {
         let Some(subject) = record.or(item.map(|it| &it.sample)) else {
-            return DifferenceKind::Kept;
+            return DiffKind::Kept;
         };
         let is_new = |it: &&Record| {
             (it.source, &it.name, it.effect) == (subject.source, &subject.name, Effect::Inserted)
@@ -86,12 +86,12 @@ impl Pattern {
             run.records.iter().chain(self.items.iter().map(|it| &it.sample)).any(deletes_it);
         match (subject.effect, record) {
             // The other side has no values to compare, and its deletion is a difference already.
-            (Effect::Updated, _) if is_deleted => DifferenceKind::Changed { cells: Vec::new() },
-            (Effect::Updated, _) => DifferenceKind::Changed { cells: cells(item, record, matcher) },
-            (Effect::Inserted, Some(_)) => DifferenceKind::Extra { count, serial_count },
-            (Effect::Inserted, None) => DifferenceKind::Missing { count, serial_count },
-            (Effect::Deleted, Some(_)) => DifferenceKind::Deleted,
-            (Effect::Deleted, None) => DifferenceKind::Kept,
+            (Effect::Updated, _) if is_deleted => DiffKind::Changed { cells: Vec::new() },
+            (Effect::Updated, _) => DiffKind::Changed { cells: cells(item, record, matcher) },
+            (Effect::Inserted, Some(_)) => DiffKind::Extra { count, serial_count },
+            (Effect::Inserted, None) => DiffKind::Missing { count, serial_count },
+            (Effect::Deleted, Some(_)) => DiffKind::Deleted,
+            (Effect::Deleted, None) => DiffKind::Kept,
         }
     }
 }
@@ -109,10 +109,10 @@ fn is_twin(item: &Item, record: &Record, matcher: &Matcher<'_>) -> bool {
         })
 }
 
-fn difference(record: &Record, kind: DifferenceKind) -> Difference {
-    let is_changed = matches!(kind, DifferenceKind::Changed { .. });
+fn difference(record: &Record, kind: DiffKind) -> RecordDiff {
+    let is_changed = matches!(kind, DiffKind::Changed { .. });
     let row = record.fields().filter(|(name, _)| !is_changed || record.key.contains(name));
-    Difference {
+    RecordDiff {
         source: record.source,
         name: record.name.clone(),
         row: row

@@ -1,18 +1,18 @@
-//! How the outcome of a run differs from a serial one.
+//! How a row, a call, a reply or a Redis key differs from the one of a serial run.
 
 use serde::Serialize;
 
 use crate::app::judge::comparison::record::Source;
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub(crate) struct Difference {
+pub(crate) struct RecordDiff {
     pub source: Source,
     /// The table, the kind of call, the actor that got the reply, or the Redis key.
     pub name: String,
     /// The key of a changed row, or the values of an extra or missing one.
     pub row: Vec<(String, String)>,
     #[serde(flatten)]
-    pub kind: DifferenceKind,
+    pub kind: DiffKind,
     /// Whether it is an email, or a call that a receiver could not recognize as a repeat.
     #[serde(skip)]
     pub is_unkeyed_call: bool,
@@ -20,7 +20,7 @@ pub(crate) struct Difference {
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
-pub(crate) enum DifferenceKind {
+pub(crate) enum DiffKind {
     /// Each has the number of new rows in the run, and in the serial run.
     Extra {
         count: usize,
@@ -48,11 +48,11 @@ pub(crate) struct Cell {
     pub serial_value: String,
 }
 
-impl Difference {
+impl RecordDiff {
     /// The values of `--ignore` that hide it.
     pub(crate) fn subjects(&self) -> Vec<String> {
         match &self.kind {
-            DifferenceKind::Changed { cells }
+            DiffKind::Changed { cells }
                 if !matches!(self.source, Source::Reply | Source::Redis) =>
             {
                 cells.iter().map(|cell| format!("{}.{}", self.name, cell.column)).collect()
@@ -64,13 +64,13 @@ impl Difference {
     /// Whether a new row has another key than its counterpart.
     pub(crate) fn is_in_key(&self) -> bool {
         let is_key = |cell: &Cell| self.row.iter().any(|(name, _)| *name == cell.column);
-        matches!(&self.kind, DifferenceKind::Changed { cells } if cells.iter().any(is_key))
+        matches!(&self.kind, DiffKind::Changed { cells } if cells.iter().any(is_key))
     }
 
     /// How much it counts when the nearest serial run is chosen.
     pub(crate) fn weight(&self) -> usize {
         match &self.kind {
-            DifferenceKind::Changed { cells } => cells.len().min(2),
+            DiffKind::Changed { cells } => cells.len().min(2),
             _ => 2,
         }
     }

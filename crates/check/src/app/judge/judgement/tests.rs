@@ -3,7 +3,24 @@
 use serde_json::json;
 
 use super::*;
-use crate::app::model::history::Violation;
+use crate::app::{
+    judge::{
+        baseline::Baseline,
+        comparison::record::{Effect, Record, Source},
+        harm::Harm,
+        outcome::{Outcome, Run, UnhandledError},
+        references::References,
+        serial_orders,
+        tolerances::{Excuse, Reruns},
+    },
+    model::{
+        history::{History, Violation},
+        ids::Role,
+        plan::{Experiment, FaultKind, Plan},
+        verdict::Verdict,
+    },
+    project::{cast::Cast, cli_flags::CheckAppArgs, ignored_data::Ignored, settings::Project},
+};
 
 fn record(source: Source, name: &str, value: &str) -> Record {
     Record::new(source, name, [("value".to_owned(), json!(value))].into_iter().collect())
@@ -20,21 +37,39 @@ fn with(mut outcome: Outcome, records: &[Record]) -> Outcome {
     outcome
 }
 
+fn run_of(order: &[Role], mut outcome: Outcome) -> Run {
+    let refused = order.iter().filter(|role| !outcome.succeeded.contains(role));
+    outcome.refusals = refused.map(|role| (*role, (Some(409), None))).collect();
+    let history = History::of_recording(Vec::new(), Vec::new(), Vec::new());
+    Run { history: History { plan: Plan::serial(order), ..history }, outcome }
+}
+
 /// `serial` gives the outcome of each order.
-fn judge_of(serial: impl Fn(&[Role]) -> Outcome) -> Judge {
-    let mut judge = Judge::default();
-    for order in [&[Role::A, Role::B][..], &[Role::B, Role::A], &[Role::A], &[Role::B]] {
-        judge.add(&Plan::serial(order), &serial(order));
+fn baseline_of(serial: impl Fn(&[Role]) -> Outcome) -> Baseline<'static> {
+    let command = <CheckAppArgs as clap::Args>::augment_args(clap::Command::new("check-app"));
+    let matches = command.get_matches_from(["check-app", "--setup", "true", "--", "true"]);
+    let args = clap::FromArgMatches::from_arg_matches(&matches).unwrap();
+    let cast = Cast::named(Box::leak(Box::new(Project::load(&args).unwrap())), None, false);
+    let orders = [&[Role::A, Role::B][..], &[Role::B, Role::A], &[Role::A], &[Role::B]];
+    let runs = orders.map(|order| run_of(order, serial(order)));
+    let mut references = References::default();
+    for run in &runs {
+        references.add(&run.plan, &run.outcome);
     }
-    judge
+    Baseline { references, ..Baseline::new(cast, &Ignored::default(), runs.to_vec(), false) }
 }
 
-fn last_unit() -> Judge {
-    judge_of(|order| sales(&order[..1]))
+fn harms_of(baseline: &Baseline<'_>, outcome: &Outcome, experiment: Experiment) -> Vec<Harm> {
+    judge(&run_of(&Role::OPERATIONS, outcome.clone()), experiment, baseline, Reruns::default())
+        .harms
 }
 
-fn verdicts(judge: &Judge, outcome: &Outcome) -> Vec<Verdict> {
-    judge.judge(outcome).iter().map(|it| it.verdict).collect()
+fn last_unit() -> Baseline<'static> {
+    baseline_of(|order| sales(&order[..1]))
+}
+
+fn verdicts(baseline: &Baseline<'_>, outcome: &Outcome) -> Vec<Verdict> {
+    harms_of(baseline, outcome, Experiment::Interleave).iter().map(|it| it.verdict).collect()
 }
 
 #[test]
@@ -68,18 +103,21 @@ fn an_error_that_a_serial_run_has_is_a_refusal() {
         errors: [(Role::B, UnhandledError::Exception(class.to_owned()))].into(),
         ..outcome
     };
-    let judge = judge_of(|order| raising("SoldOut", sales(&order[..1])));
-    assert_eq!(verdicts(&judge, &raising("SoldOut", sales(&[Role::A]))), []);
-    assert_eq!(verdicts(&judge, &raising("IntegrityError", sales(&[Role::A]))), [Verdict::Error]);
+    let baseline = baseline_of(|order| raising("SoldOut", sales(&order[..1])));
+    assert_eq!(verdicts(&baseline, &raising("SoldOut", sales(&[Role::A]))), []);
+    assert_eq!(
+        verdicts(&baseline, &raising("IntegrityError", sales(&[Role::A]))),
+        [Verdict::Error]
+    );
 }
 
 #[test]
 fn an_operation_may_abort_or_skip_its_turn() {
-    let judge = judge_of(sales);
-    assert_eq!(verdicts(&judge, &sales(&[Role::B])), []);
+    let baseline = baseline_of(sales);
+    assert_eq!(verdicts(&baseline, &sales(&[Role::B])), []);
     let silent = Outcome { succeeded: [Role::A, Role::B].into(), ..sales(&[Role::A]) };
-    assert_eq!(verdicts(&judge, &silent), [Verdict::Race]);
-    assert_eq!(verdicts(&judge, &Outcome { skipped: [Role::B].into(), ..silent }), []);
+    assert_eq!(verdicts(&baseline, &silent), [Verdict::Race]);
+    assert_eq!(verdicts(&baseline, &Outcome { skipped: [Role::B].into(), ..silent }), []);
 }
 
 #[test]
@@ -88,7 +126,7 @@ fn a_second_outside_call_is_a_race() {
         let calls = vec![record(Source::Call, "POST /charges", "5"); count];
         with(Outcome { succeeded: [Role::A, Role::B].into(), ..Outcome::default() }, &calls)
     };
-    let harms = judge_of(|_| charges(1)).judge(&charges(2));
+    let harms = harms_of(&baseline_of(|_| charges(1)), &charges(2), Experiment::Interleave);
     assert_eq!(harms[0].verdict, Verdict::Race);
     assert_eq!(Vec::from_iter(harms[0].subjects()), ["POST /charges"]);
 }
@@ -100,10 +138,10 @@ fn replies_must_come_from_one_serial_order_unless_they_report_a_conflict() {
         let replies = replies.iter().map(|(role, it)| record(Source::Reply, role.letter(), it));
         with(sales(&roles), &replies.collect::<Vec<_>>())
     };
-    let judge = judge_of(|order| {
+    let baseline = baseline_of(|order| {
         replying(&order.iter().copied().zip(["seat 1", "seat 2"]).collect::<Vec<_>>())
     });
-    assert_eq!(verdicts(&judge, &replying(&[(Role::A, "seat 2"), (Role::B, "seat 1")])), []);
+    assert_eq!(verdicts(&baseline, &replying(&[(Role::A, "seat 2"), (Role::B, "seat 1")])), []);
     for (reply, is_contended, expected) in [
         ("seat 2", false, &[Verdict::Reply][..]),
         ("seat 2", true, &[Verdict::Reply]),
@@ -112,7 +150,7 @@ fn replies_must_come_from_one_serial_order_unless_they_report_a_conflict() {
     ] {
         let contended = is_contended.then_some(Role::B).into_iter().collect();
         let outcome = Outcome { contended, ..replying(&[(Role::A, "seat 2"), (Role::B, reply)]) };
-        assert_eq!(verdicts(&judge, &outcome), expected, "{reply}");
+        assert_eq!(verdicts(&baseline, &outcome), expected, "{reply}");
     }
 }
 
@@ -122,18 +160,18 @@ fn a_stale_key_is_a_warning_and_a_missing_one_is_not() {
         let keys = price.map(|it| ((0, b"price".to_vec()), json!(it))).into_iter().collect();
         Outcome { keys, ..outcome }
     };
-    let judge =
-        judge_of(|order| cached((order == [Role::B, Role::A]).then_some("200"), sales(order)));
+    let baseline =
+        baseline_of(|order| cached((order == [Role::B, Role::A]).then_some("200"), sales(order)));
     for (price, expected) in [(None, &[][..]), (Some("200"), &[]), (Some("100"), &[Verdict::Cache])]
     {
-        assert_eq!(verdicts(&judge, &cached(price, sales(&[Role::A, Role::B]))), expected);
+        assert_eq!(verdicts(&baseline, &cached(price, sales(&[Role::A, Role::B]))), expected);
     }
 }
 
 #[test]
 fn the_orders_are_compared_with_each_other_in_seeded_values_only() {
     let last_write = |effect| {
-        judge_of(move |order| {
+        baseline_of(move |order| {
             let state = Record {
                 effect,
                 ..record(Source::Table, "state", order[order.len() - 1].letter())
@@ -141,10 +179,10 @@ fn the_orders_are_compared_with_each_other_in_seeded_values_only() {
             with(sales(order), &[state])
         })
     };
-    let harm = last_write(Effect::Updated).order_dependence().unwrap();
+    let harm = serial_orders::order_dependence(&last_write(Effect::Updated).references).unwrap();
     assert_eq!(Vec::from_iter(harm.subjects()), ["state.value"]);
-    assert!(last_write(Effect::Inserted).order_dependence().is_none());
-    assert!(last_unit().order_dependence().is_none());
+    assert!(serial_orders::order_dependence(&last_write(Effect::Inserted).references).is_none());
+    assert!(serial_orders::order_dependence(&last_unit().references).is_none());
 }
 
 #[test]
@@ -156,24 +194,25 @@ fn only_an_unkeyed_call_after_a_fault_may_repeat() {
     ] {
         let call = Record { has_idempotency_key, ..record(Source::Call, "POST /charges", "5") };
         let calling = |count| with(sales(&[Role::A]), &vec![call.clone(); count]);
-        let judge = judge_of(|_| calling(1));
-        assert!(judge.judge_retry(&calling(1), has_fault).is_none());
-        assert_eq!(judge.judge_retry(&calling(2), has_fault).unwrap().verdict, expected);
+        let baseline = baseline_of(|_| calling(1));
+        let retry = Experiment::Retry(has_fault.then_some(FaultKind::Crash));
+        assert!(harms_of(&baseline, &calling(1), retry).is_empty());
+        assert_eq!(harms_of(&baseline, &calling(2), retry)[0].verdict, expected);
     }
 }
 
 #[test]
 fn another_outcome_of_one_order_is_chance() {
-    let mut judge = last_unit();
+    let mut baseline = last_unit();
     assert!(
-        !judge.add(&Plan::serial(&[Role::A, Role::B]), &sales(&[Role::A]))
-            && !judge.depends_on_chance()
+        !baseline.references.add(&Plan::serial(&[Role::A, Role::B]), &sales(&[Role::A]))
+            && !baseline.references.depends_on_chance()
     );
     assert!(
-        judge.add(&Plan::serial(&[Role::A, Role::B]), &sales(&[Role::A, Role::B]))
-            && judge.depends_on_chance()
+        baseline.references.add(&Plan::serial(&[Role::A, Role::B]), &sales(&[Role::A, Role::B]))
+            && baseline.references.depends_on_chance()
     );
-    assert_eq!(verdicts(&judge, &sales(&[Role::A, Role::B])), []);
+    assert_eq!(verdicts(&baseline, &sales(&[Role::A, Role::B])), []);
 }
 
 #[test]
@@ -186,11 +225,16 @@ fn an_accidental_prefix_is_in_an_uncompared_cell_but_another_column_is_not() {
             &[Record::new(Source::Table, "sessions", fields.into_iter().collect())],
         )
     };
-    let mut judge = Judge::default();
+    let mut baseline = Baseline { references: References::default(), ..last_unit() };
     for data in ["eJx-ab", "eJx-cd"] {
-        judge.add(&Plan::serial(&[Role::A, Role::B]), &run(data, "paid"));
+        baseline.references.add(&Plan::serial(&[Role::A, Role::B]), &run(data, "paid"));
     }
-    let is_uncompared = |outcome| judge.is_in_uncompared_cells(&judge.judge(&outcome)[0]);
+    let is_uncompared = |outcome| {
+        let reruns = Reruns { is_unrepeated: true, ..Reruns::default() };
+        let judgement =
+            judge(&run_of(&Role::OPERATIONS, outcome), Experiment::Interleave, &baseline, reruns);
+        judgement.harms.is_empty() && judgement.excuses == [Excuse::RandomValue]
+    };
     assert!(is_uncompared(run("eJy-ef", "paid")));
     assert!(!is_uncompared(run("eJy-ef", "open")));
 }

@@ -1,0 +1,146 @@
+//! Lists every way in which a run differs from one serial order. Nothing is forgiven here.
+
+use std::cell::LazyCell;
+
+use crate::{
+    app::{
+        judge::{
+            baseline::Baseline,
+            comparison::{
+                pattern::{Pattern, Sample},
+                record::Source,
+                record_diff::{Cell, DiffKind, RecordDiff},
+            },
+            outcome::{Outcome, Run},
+            references::{Reference, References},
+            stack_trace,
+        },
+        model::ids::Role,
+    },
+    engine::redis_command::KeyId,
+};
+
+#[derive(Debug, Clone)]
+pub(super) enum Difference {
+    /// In a row or an outside call.
+    Data(RecordDiff),
+    /// Each row has a counterpart, but no renaming of the generated values fits all of them.
+    Renaming,
+    /// A query of `--invariant` returned a row.
+    Invariant,
+    /// The operation succeeded. In the serial order, it is refused or does not run.
+    Success(Role),
+    /// The operation failed. In the serial order, it succeeds or does not run.
+    Failure(Role),
+    /// An operation failed in both, but with another status or exit code.
+    Refusal,
+    /// The operation ended with an unhandled error.
+    Error(Role),
+    Deadlock,
+    /// In the response of an operation that succeeded.
+    Reply(RecordDiff),
+    /// In the value of a Redis key.
+    KeyValue(RecordDiff),
+    ExtraKey(KeyId),
+    MissingKey(KeyId),
+    /// In the notifications, increments or outside lookups with this name.
+    Message(String),
+    /// This kind of process printed a stack trace, as it does in no serial run.
+    StackTrace(&'static str),
+    /// The order is a serial one of requests, but not of whole operations.
+    RequestOrder,
+}
+
+pub(super) fn list(run: &Run, reference: &Reference, baseline: &Baseline<'_>) -> Vec<Difference> {
+    let mut differences = in_records(&run.outcome, reference);
+    differences.extend(in_endings(run, reference));
+    differences.extend(in_keys(&run.outcome, reference, &baseline.references));
+    differences.extend(in_messages(&run.outcome, reference));
+    differences.extend(run.outcome.violation.is_some().then_some(Difference::Invariant));
+    differences.extend((!reference.plan.pauses.is_empty()).then_some(Difference::RequestOrder));
+    let is_new = |process: &&str| {
+        !baseline.serial.iter().flat_map(with_stack_trace).any(|known| known == *process)
+    };
+    differences.extend(with_stack_trace(run).filter(is_new).map(Difference::StackTrace));
+    differences
+}
+
+/// Replies are compared under the renaming of the rows, and so only if the rows match.
+fn in_records(outcome: &Outcome, Reference { pattern, .. }: &Reference) -> Vec<Difference> {
+    let sample = outcome.sample();
+    if pattern.matches(sample, true) {
+        return Vec::new();
+    }
+    if pattern.matches(sample, false) {
+        return pattern.differences(sample, true).into_iter().map(Difference::Reply).collect();
+    }
+    match pattern.differences(sample, false) {
+        diffs if diffs.is_empty() => vec![Difference::Renaming],
+        diffs => diffs.into_iter().map(Difference::Data).collect(),
+    }
+}
+
+fn in_endings(run: &Run, reference: &Reference) -> Vec<Difference> {
+    let Outcome { succeeded, refusals, errors, timed_out, has_deadlock, .. } = &run.outcome;
+    let new_successes = succeeded.difference(reference.succeeded());
+    let mut differences: Vec<_> = new_successes.copied().map(Difference::Success).collect();
+    for (role, refusal) in refusals {
+        differences.extend(match reference.samples[0].refusals.get(role) {
+            Some(serial) => (serial != refusal).then_some(Difference::Refusal),
+            None => Some(Difference::Failure(*role)),
+        });
+    }
+    differences.extend(errors.keys().chain(timed_out).copied().map(Difference::Error));
+    differences.extend(has_deadlock.then_some(Difference::Deadlock));
+    differences
+}
+
+fn in_keys(outcome: &Outcome, reference: &Reference, references: &References) -> Vec<Difference> {
+    let serial_keys = reference.samples[0].keys.keys();
+    let missing = serial_keys.filter(|key| !outcome.keys.contains_key(*key));
+    let mut differences: Vec<_> = missing.cloned().map(Difference::MissingKey).collect();
+    let similar_orders =
+        LazyCell::new(|| [references.matching(outcome), references.with_same_updates(outcome)]);
+    for (key, value) in &outcome.keys {
+        let mut patterns = Vec::from_iter(reference.key_pattern(key));
+        if patterns.is_empty() {
+            differences.push(Difference::ExtraKey(key.clone()));
+            // Another order with these rows may tell what the key should hold.
+            let in_orders = |orders: &Vec<_>| {
+                Vec::from_iter(
+                    orders.iter().filter_map(|order| Reference::key_pattern(*order, key)),
+                )
+            };
+            patterns =
+                similar_orders.iter().map(in_orders).find(|it| !it.is_empty()).unwrap_or_default();
+        }
+        let mismatches: Option<Vec<_>> =
+            patterns.iter().map(|pattern| pattern.mismatch(value, outcome.clock)).collect();
+        if let Some([value, serial_value]) = mismatches.into_iter().flatten().next() {
+            let cell = Cell { column: String::new(), path: String::new(), value, serial_value };
+            differences.push(Difference::KeyValue(RecordDiff {
+                source: Source::Redis,
+                name: String::from_utf8_lossy(&key.1).into_owned(),
+                row: Vec::new(),
+                kind: DiffKind::Changed { cells: vec![cell] },
+                is_unkeyed_call: false,
+            }));
+        }
+    }
+    differences
+}
+
+fn in_messages(outcome: &Outcome, reference: &Reference) -> Vec<Difference> {
+    let samples: Vec<Sample<'_>> = reference.samples.iter().map(Outcome::message_sample).collect();
+    // Without a pattern, their number varies even without concurrency.
+    let pattern = Pattern::learn(&samples).filter(|it| !it.matches(outcome.message_sample(), true));
+    let diffs = pattern.iter().flat_map(|it| it.differences(outcome.message_sample(), false));
+    diffs.map(|diff| Difference::Message(diff.name)).collect()
+}
+
+/// The kinds of process that have printed a stack trace.
+fn with_stack_trace(run: &Run) -> impl Iterator<Item = &'static str> {
+    let logs = run.logs.iter().map(|(slot, log)| (slot.process_name(), log));
+    let outputs = logs.chain(run.endings.values().map(|ending| ("command", &ending.stderr)));
+    outputs.filter(|(_, output)| stack_trace::has_trace(output)).map(|(process, _)| process)
+}

@@ -1,0 +1,274 @@
+//! The table of every reason for which a difference is forgiven.
+
+use serde::Serialize;
+
+use crate::app::{
+    judge::{
+        baseline::Baseline,
+        comparison::{
+            record::{Record, Source},
+            record_diff::{Cell, DiffKind},
+        },
+        differences::Difference,
+        outcome::Run,
+        references::Reference,
+    },
+    model::{
+        ids::Role,
+        plan::Experiment,
+        statement::sql_facts::{Kind, Verb},
+        step::Step,
+        table,
+    },
+};
+
+/// The id under which a report counts the schedules that a tolerance has passed.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::VariantArray)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum Excuse {
+    Abort,
+    SkippedTurn,
+    LockTimeout,
+    PauseTimeout,
+    ConflictReply,
+    OtherRefusal,
+    WholeRequests,
+    CacheMiss,
+    RandomValue,
+    LateJob,
+    SessionWrite,
+}
+
+impl Excuse {
+    pub(crate) fn reason(self) -> &'static str {
+        TOLERANCES.iter().find(|row| row.excuse == Some(self)).map_or("", |row| row.reason)
+    }
+}
+
+/// What further runs have shown about a run that looked wrong.
+#[derive(Clone, Copy, Default)]
+pub(crate) struct Reruns<'a> {
+    /// Each operation that failed, alone and with the same delays.
+    pub controls: &'a [Run],
+    /// Whether the schedule was replayed, and did not do the same harm again.
+    pub is_unrepeated: bool,
+    /// Whether the replays had to wait for a job that the run had not waited for.
+    pub has_late_job: bool,
+}
+
+/// A run beside one serial order.
+pub(super) struct Comparison<'a> {
+    pub run: &'a Run,
+    pub experiment: Experiment,
+    pub baseline: &'a Baseline<'a>,
+    pub reruns: Reruns<'a>,
+    pub reference: &'a Reference,
+    pub differences: Vec<Difference>,
+}
+
+pub(crate) struct Tolerance {
+    /// `None` if the difference is to be expected, so that the report does not count it.
+    pub excuse: Option<Excuse>,
+    pub reason: &'static str,
+    pub(super) admits: fn(&Comparison<'_>, &Difference) -> bool,
+}
+
+/// The first row that admits a difference tolerates it. A schedule counts under its first excuse.
+pub(crate) const TOLERANCES: &[Tolerance] = &[
+    Tolerance {
+        excuse: None,
+        reason: "a retry responded in another way than a single attempt, or rewrote a Redis key without a fault",
+        admits: is_response_of_retry,
+    },
+    Tolerance {
+        excuse: None,
+        reason: "after an injected database error, an operation failed, or lost no row and no call",
+        admits: is_handled_write_error,
+    },
+    Tolerance {
+        excuse: None,
+        reason: "an operation ended with an error that a serial run has too",
+        admits: is_serial_error,
+    },
+    Tolerance {
+        excuse: None,
+        reason: "a Redis key has a generated name, or only a queue's library writes it",
+        admits: is_generated_key,
+    },
+    Tolerance {
+        excuse: None,
+        reason: "an operation that ended differently also sent other messages, or logged an error",
+        admits: is_output_of_other_ending,
+    },
+    Tolerance {
+        excuse: Some(Excuse::PauseTimeout),
+        reason: "an operation failed as it does alone after an equally long pause",
+        admits: is_pause_timeout,
+    },
+    Tolerance {
+        excuse: Some(Excuse::LateJob),
+        reason: "the run ended before its last job, which the replays waited for",
+        admits: |Comparison { reruns, .. }, _| reruns.is_unrepeated && reruns.has_late_job,
+    },
+    Tolerance {
+        excuse: Some(Excuse::RandomValue),
+        reason: "a value that varies by chance differed, but not in a replay",
+        admits: is_random_value,
+    },
+    Tolerance {
+        excuse: Some(Excuse::SessionWrite),
+        reason: "an operation failed, and then saved its session as it does after a success",
+        admits: is_session_write,
+    },
+    Tolerance {
+        excuse: Some(Excuse::LockTimeout),
+        reason: "an operation gave up waiting for the lock of a paused one",
+        admits: is_lock_timeout,
+    },
+    Tolerance {
+        excuse: Some(Excuse::SkippedTurn),
+        reason: "an operation was refused a lock, changed nothing, and reported success",
+        admits: is_skipped_turn,
+    },
+    Tolerance {
+        excuse: Some(Excuse::WholeRequests),
+        reason: "an operation was refused between two of its requests, and left what the first did",
+        admits: |_, difference| matches!(difference, Difference::RequestOrder),
+    },
+    Tolerance {
+        excuse: Some(Excuse::Abort),
+        reason: "an operation failed and changed nothing, as it may in a conflict",
+        admits: is_abort,
+    },
+    Tolerance {
+        excuse: Some(Excuse::ConflictReply),
+        reason: "an operation was told of a conflict, and gave a reply of its own",
+        admits: is_conflict_reply,
+    },
+    Tolerance {
+        excuse: Some(Excuse::OtherRefusal),
+        reason: "an operation failed as in a serial run, but with another status",
+        admits: |_, difference| matches!(difference, Difference::Refusal),
+    },
+    Tolerance {
+        excuse: Some(Excuse::CacheMiss),
+        reason: "a Redis key was missing, which counts as a cache miss",
+        admits: is_cache_miss,
+    },
+];
+
+fn is_response_of_retry(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Experiment::Retry(fault) = comparison.experiment else { return false };
+    match difference {
+        Difference::Data(_) | Difference::Renaming | Difference::Invariant => false,
+        Difference::KeyValue(_) | Difference::MissingKey(_) => fault.is_none(),
+        _ => true,
+    }
+}
+
+/// After a failure, the client retries, which the experiment `Retry` covers.
+fn is_handled_write_error(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let is_loss = match difference {
+        // A record of the error is no loss.
+        Difference::Data(diff) => !matches!(diff.kind, DiffKind::Extra { .. }),
+        _ => false,
+    };
+    comparison.experiment == Experiment::FailedWrite
+        && !(is_loss && comparison.run.outcome.succeeded.contains(&Role::A))
+}
+
+fn is_serial_error(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Difference::Error(role) = difference else { return false };
+    let error = comparison.run.outcome.errors.get(role);
+    error.is_some_and(|error| comparison.baseline.references.errors.contains(error))
+}
+
+fn is_generated_key(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Comparison { run, baseline, .. } = comparison;
+    match difference {
+        Difference::ExtraKey(key) => !baseline.has_fixed_name(key),
+        Difference::MissingKey(key) => {
+            let mut written = run.steps.iter().flat_map(Step::written_keys);
+            !baseline.has_fixed_name(key) && !written.any(|own| own == *key)
+        }
+        _ => false,
+    }
+}
+
+/// The other ending is a difference of its own.
+fn is_output_of_other_ending(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    use Difference::{Failure, Message, Refusal, Reply, RequestOrder, StackTrace, Success};
+    let is_ending = |other: &Difference| {
+        matches!(other, Success(_) | Failure(_) | Refusal | Reply(_) | RequestOrder)
+    };
+    matches!(difference, Message(_) | StackTrace(_)) && comparison.differences.iter().any(is_ending)
+}
+
+fn is_pause_timeout(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Difference::Error(role) = difference else { return false };
+    let Some(error) = comparison.run.outcome.errors.get(role) else { return false };
+    comparison.reruns.controls.iter().any(|control| control.outcome.errors.get(role) == Some(error))
+}
+
+/// The serial values of such a cell may share a part by accident, as compressed sessions do.
+fn is_random_value(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Difference::Data(diff) = difference else { return false };
+    let DiffKind::Changed { cells } = &diff.kind else { return false };
+    let varies =
+        |cell: &Cell| comparison.reference.pattern.uncompared().any(|it| it.is(diff, cell));
+    comparison.reruns.is_unrepeated && cells.iter().all(varies)
+}
+
+/// The table has the last write of a failed operation, which is also its last after a success.
+fn is_session_write(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Comparison { run, baseline, experiment, .. } = comparison;
+    let Difference::Data(diff) = difference else { return false };
+    let last_write = |run: &Run, role: Role| {
+        let mut writes = run.steps_of(role).filter(|step| step.statement.kind == Kind::Write);
+        let last = &writes.rfind(|step| step.has_effect())?.statement;
+        (last.target == Some(table::word(&diff.name)) && last.facts.verb != Verb::Delete)
+            .then(|| last.label())
+    };
+    let saves_as_usual = |role: &Role| {
+        let own = last_write(run, *role);
+        let mut successes = baseline.serial.iter().filter(|it| it.outcome.succeeded.contains(role));
+        own.is_some() && successes.any(|success| last_write(success, *role) == own)
+    };
+    *experiment == Experiment::Interleave
+        && diff.name.contains("session")
+        && run.outcome.refusals.keys().any(saves_as_usual)
+}
+
+fn is_lock_timeout(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    matches!(difference, Difference::Error(role) if comparison.run.outcome.timed_out.contains(role))
+}
+
+fn is_skipped_turn(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let skipped = &comparison.run.outcome.skipped;
+    match difference {
+        Difference::Success(role) => skipped.contains(role),
+        Difference::Reply(reply) => skipped.iter().any(|role| role.letter() == reply.name),
+        _ => false,
+    }
+}
+
+/// The serial order lacks the operation, so whatever it has changed is a difference of its own.
+fn is_abort(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    matches!(difference, Difference::Failure(role) if !comparison.reference.plan.order.contains(role))
+}
+
+/// Code that sees a conflict may say so, in words that no serial run needs.
+fn is_conflict_reply(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let outcome = &comparison.run.outcome;
+    let reports_conflict = |reply: &Record| {
+        let mut references = comparison.baseline.references.all.iter();
+        reply.source == Source::Reply
+            && outcome.contended.iter().any(|role| role.letter() == reply.name)
+            && !references.any(|reference| reference.pattern.knows_reply(reply, outcome.clock))
+    };
+    matches!(difference, Difference::Reply(_)) && outcome.records.iter().any(reports_conflict)
+}
+
+fn is_cache_miss(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    matches!(difference, Difference::MissingKey(key) if !comparison.run.adds_to(key))
+}
