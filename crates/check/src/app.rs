@@ -39,8 +39,8 @@ use strum::VariantArray;
 use tokio_util::sync::CancellationToken;
 
 use self::{
-    diagnosis::explanation::Anomaly,
-    judge::{tolerances::Excuse, gap::Gap},
+    diagnosis::anomalies::Anomaly,
+    judge::{gap::Gap, tolerances::Excuse},
     model::verdict::Verdict,
     project::settings::Isolation,
     search::saved_runs::SavedCheck,

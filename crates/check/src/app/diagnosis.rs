@@ -1,16 +1,15 @@
 //! Explains a finding: which anomaly it is, where in the source, and which fix removes it.
 
-pub(crate) mod anomaly;
-mod conflicting;
+pub(crate) mod analysis;
+pub(crate) mod anomalies;
 mod cycle;
 mod deadlock;
 pub(crate) mod explanation;
+mod failed_run;
+mod failures;
 pub(crate) mod fingerprint;
-pub(crate) mod graph;
-mod harmed;
 mod locks;
-mod overlap;
+mod ranking;
 pub(crate) mod source_files;
 pub(crate) mod source_lines;
 mod stale_read;
-mod timeline;

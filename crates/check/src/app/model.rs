@@ -9,6 +9,7 @@ pub(crate) mod exit;
 pub(crate) mod history;
 pub(crate) mod ids;
 pub(crate) mod login;
+pub(crate) mod overlap;
 pub(crate) mod plan;
 pub(crate) mod replay_flag;
 pub(crate) mod statement;

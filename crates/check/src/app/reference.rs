@@ -8,7 +8,7 @@ use serde::Serialize;
 use strum::VariantArray;
 
 use crate::app::{
-    diagnosis::explanation::Anomaly,
+    diagnosis::anomalies::Anomaly,
     judge::{
         gap::Gap,
         tolerances::{TOLERANCES, Tolerance},
@@ -210,53 +210,12 @@ fn verdict(verdict: Verdict) -> Vec<String> {
 }
 
 fn anomaly(anomaly: Anomaly) -> Vec<String> {
-    let meaning = match anomaly {
-        Anomaly::LostUpdate => {
-            "An operation read a value, and later overwrote the other one's change to it."
-        }
-        Anomaly::CheckThenAct => {
-            "An operation acted on a value that the other one changed in the meantime."
-        }
-        Anomaly::WriteSkew => {
-            "Each operation's check missed the other one's write, and they wrote different rows."
-        }
-        Anomaly::MissingRow => {
-            "An operation acted on the absence of a row that the other one inserted."
-        }
-        Anomaly::ReadBeforeLock => "An operation took the lock, but used a value from before it.",
-        Anomaly::EarlyRelease => "The lock ended before the write was committed.",
-        Anomaly::ExpiredLock => "A Redis lock expired while its holder was paused.",
-        Anomaly::UncheckedResult => {
-            "A guarded write or a try-lock was turned down, and the code went on."
-        }
-        Anomaly::ReadBack => {
-            "An operation read its own write back with a second statement, and got the other one's."
-        }
-        Anomaly::JobBeforeCommit => "A job ran before the write that it needs was committed.",
-        Anomaly::StaleCache => "An older value was cached after a newer one.",
-        Anomaly::LockOrder => "A deadlock: the two take the same locks in opposite orders.",
-        Anomaly::GapLock => {
-            "A deadlock in MySQL: both lock a row that does not exist, and then insert it."
-        }
-        Anomaly::LockUpgrade => {
-            "A deadlock: both hold a shared lock on a row, and then want to write it."
-        }
-        Anomaly::MissingRetry => {
-            "The database aborted a transaction to prevent a race, and the code did not retry it."
-        }
-        Anomaly::PartialCommit => "An operation failed after some of its writes were committed.",
-        Anomaly::UnrecognizedRepeat => "A retry did the work again.",
-        Anomaly::SwallowedError => "A write failed, and the operation reported success.",
-        Anomaly::OldSnapshot => {
-            "A read came after the other one's commit, but saw its transaction's earlier snapshot."
-        }
-        Anomaly::ReadSkew => "An operation saw one of the other one's writes, and missed another.",
-        Anomaly::InterleavedWrites => "Each operation came first at one of two writes.",
-        Anomaly::HandledConflict => {
-            "The code noticed the conflict, and left a trace of it, such as a log row."
-        }
-    };
-    vec![id(anomaly), anomaly.to_string(), meaning.to_owned()]
+    vec![id(anomaly), anomaly.to_string(), meaning(&anomaly)]
+}
+
+/// The doc comment of a variant.
+fn meaning(variant: &impl strum::EnumMessage) -> String {
+    variant.get_documentation().unwrap().trim().replace('\n', " ")
 }
 
 fn gap(gap: Gap) -> Vec<String> {

@@ -1,6 +1,7 @@
 //! The report: typed content, which is built once from the results, and its renderings.
 
 mod advice;
+mod advice_text;
 mod content;
 pub(crate) mod document;
 pub(crate) mod finding_title;

@@ -225,7 +225,9 @@ pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
     {
         let fingerprint = finding.fingerprint.masked(&result.project.secrets);
         let is_known = result.project.accepted_entry(&finding.fingerprint).is_some()
-            || new.iter().any(|(other, _)| other.covers(&fingerprint));
+            || new.iter().any(|(other, _)| {
+                other.covers(&fingerprint) && other.statements == fingerprint.statements
+            });
         if !is_known {
             let title = finding_title::headline(finding, &result.pairs[place.pair].baseline.cast);
             new.push((fingerprint, title));

@@ -2,22 +2,23 @@
 
 use crate::app::{
     diagnosis::{
-        explanation::{Anomaly, Explanation},
-        timeline::Timeline,
+        explanation::{Advice, Explanation},
+        failed_run::FailedRun,
     },
+    judge::timeline::Timeline,
     model::{
         history::Event,
+        overlap::{Access, Overlap, overlap},
         statement::{parsed::Statement, reply::Conflict, sql_facts::Kind},
         step::StepIndex,
     },
 };
 
-const RETRY: &str = "Also retry a transaction that fails with a deadlock.";
-
 /// The steps of a deadlock: the one that the database aborted, and the one that waited for it.
-type Cycle = [StepIndex; 2];
+pub(super) type Waits = [StepIndex; 2];
 
-pub(super) fn explain(timeline: &Timeline<'_>) -> Option<Explanation> {
+/// The steps that may have formed the deadlock.
+pub(super) fn waits(timeline: &Timeline<'_>) -> Option<Vec<Waits>> {
     let victim =
         timeline.all().find(|it| timeline[*it].reply.conflict() == Some(Conflict::Deadlock))?;
     let waits = timeline.run.events.iter().filter_map(|event| match *event {
@@ -27,13 +28,7 @@ pub(super) fn explain(timeline: &Timeline<'_>) -> Option<Explanation> {
     let next = timeline
         .of_others(victim)
         .filter(|it| timeline.time(*it).abs_diff(timeline.time(victim)) == 1);
-    waits.chain(next).map(|waiter| [victim, waiter]).find_map(|cycle| {
-        gap_lock(timeline, cycle)
-            .or_else(|| lock_order(timeline, cycle, |held, wanted| held == wanted))
-            .or_else(|| lock_upgrade(timeline, cycle))
-            // A guard such as `AND stock >= 4` has another value in each.
-            .or_else(|| lock_order(timeline, cycle, |held, wanted| held.first() == wanted.first()))
-    })
+    Some(waits.chain(next).map(|waiter| [victim, waiter]).collect())
 }
 
 /// The values that identify the row of a statement.
@@ -45,7 +40,7 @@ fn row(statement: &Statement) -> &[String] {
 /// For each step of the cycle, an earlier step of its transaction that `is_held` accepts.
 fn held(
     timeline: &Timeline<'_>,
-    cycle: Cycle,
+    cycle: Waits,
     is_held: impl Fn(StepIndex, StepIndex) -> bool,
 ) -> Option<[StepIndex; 2]> {
     let [one, other] = [0, 1].map(|side| {
@@ -58,9 +53,15 @@ fn held(
 }
 
 /// Each waits for what the other one locked first.
-fn lock_order(
+pub(super) fn lock_order(timeline: &Timeline<'_>, cycle: Waits) -> Option<Explanation> {
+    // A guard such as `AND stock >= 4` has another value in each.
+    opposite_locks(timeline, cycle, |held, wanted| held == wanted)
+        .or_else(|| opposite_locks(timeline, cycle, |held, wanted| held.first() == wanted.first()))
+}
+
+fn opposite_locks(
     timeline: &Timeline<'_>,
-    cycle: Cycle,
+    cycle: Waits,
     is_same_row: fn(&[String], &[String]) -> bool,
 ) -> Option<Explanation> {
     let locks_row = |lock: StepIndex, wanted: StepIndex| {
@@ -74,15 +75,14 @@ fn lock_order(
     let [own, rival] =
         [0, 1].map(|side| timeline.before(cycle[side]).find(|it| locks_row(*it, cycle[1 - side])));
     let explanation = Explanation::new(
-        Anomaly::LockOrder,
         "The two take the same locks in opposite orders, so each waits for the other.",
-        format!("Take them in one order everywhere, for example sorted by id. {RETRY}"),
+        Advice::SortLocks,
     );
     Some(explanation.at(&[own?, cycle[0]]).beside([rival?, cycle[1]]))
 }
 
 /// Both lock a row that does not exist, and then insert it.
-fn gap_lock(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
+pub(super) fn gap_lock(timeline: &Timeline<'_>, cycle: Waits) -> Option<Explanation> {
     let [own, rival] = held(timeline, cycle, |lock, wanted| {
         let wanted = &timeline[wanted].statement;
         let lock = &timeline[lock];
@@ -93,19 +93,15 @@ fn gap_lock(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
             && wanted.target.as_ref().is_some_and(|it| lock.statement.tables.contains(it))
     })?;
     let explanation = Explanation::new(
-        Anomaly::GapLock,
         "Both locked a row that does not exist. MySQL gives both a lock on that gap, and each blocks \
          the other's insert.",
-        format!(
-            "Insert in one statement, with `ON DUPLICATE KEY UPDATE` under a unique key. Or lock a \
-             parent row that exists first. {RETRY}"
-        ),
+        Advice::Upsert,
     );
     Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
 }
 
 /// Both hold a shared lock on one row, and then want it exclusively.
-fn lock_upgrade(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
+pub(super) fn lock_upgrade(timeline: &Timeline<'_>, cycle: Waits) -> Option<Explanation> {
     let [victim, waiter] = cycle.map(|it| &timeline[it].statement);
     let is_one_row = victim.tables == waiter.tables && row(victim) == row(waiter);
     let only_table = victim.tables.first().filter(|_| victim.tables.len() == 1);
@@ -114,8 +110,9 @@ fn lock_upgrade(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
     let [own, rival] = held(timeline, cycle, |lock, _| {
         let lock = &timeline[lock].statement;
         // An insert reads the tables that its foreign keys refer to.
-        let is_key_check =
-            lock.is_insert() && lock.footprint.reads.shares_resource(&victim.footprint.writes);
+        let is_key_check = lock.is_insert()
+            && overlap(Access::Set(&lock.footprint.reads), Access::Set(&victim.footprint.writes))
+                != Overlap::None;
         is_key_check
             || lock.is_locking() && lock.facts.is_shared_lock && lock.tables.contains(table)
     })?;
@@ -124,21 +121,21 @@ fn lock_upgrade(timeline: &Timeline<'_>, cycle: Cycle) -> Option<Explanation> {
             format!(
                 "Each insert took a shared lock on the row of {table} that it refers to, so neither can lock that row exclusively."
             ),
-            format!("Update that row, or lock it with `FOR UPDATE`, before the insert. {RETRY}"),
+            Advice::LockBeforeInsert,
         ),
         false => (
             format!(
                 "Both hold a shared lock on the row of {table}, so neither can lock it exclusively."
             ),
-            format!("Read the row with `FOR UPDATE` instead of a shared lock. {RETRY}"),
+            Advice::ExclusiveLock,
         ),
     };
-    let explanation = Explanation::new(Anomaly::LockUpgrade, cause, advice);
+    let explanation = Explanation::new(cause, advice);
     Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
 }
 
 /// The isolation level has prevented the race, and the operation died of the error that says so.
-pub(super) fn missing_retry(timeline: &Timeline<'_>) -> Option<Explanation> {
+pub(super) fn missing_retry(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
     let is_failure =
         |it: &StepIndex| timeline[*it].reply.conflict() == Some(Conflict::Serialization);
     let failure = timeline.all().find(is_failure)?;
@@ -146,17 +143,12 @@ pub(super) fn missing_retry(timeline: &Timeline<'_>) -> Option<Explanation> {
     let first = timeline.before(failure).find(|it| timeline.share_transaction(*it, failure));
     let label = timeline[first.unwrap_or(failure)].statement.label();
     let has_retried = timeline.after(failure).any(|it| timeline[it].statement.label() == label);
-    (is_fatal && !has_retried).then(|| {
-        Explanation::new(
-            Anomaly::MissingRetry,
-            format!(
-                "The database aborted {}'s transaction to prevent a race, and the code did not run it again.",
-                timeline.actor(failure)
-            ),
-            "Retry the whole transaction, from its first read, when it fails with SQLSTATE 40001.",
-        )
-        .at(&[first.unwrap_or(failure), failure])
-        .beside(first.and_then(|it| timeline.twin(it)))
-        .beside(timeline.twin(failure))
-    })
+    let cause = format!(
+        "The database aborted {}'s transaction to prevent a race, and the code did not run it again.",
+        timeline.actor(failure)
+    );
+    let steps = [first.unwrap_or(failure), failure];
+    let twins = steps.iter().filter_map(|step| timeline.twin(*step));
+    let explanation = Explanation::new(cause, Advice::RetryTransaction).at(&steps).beside(twins);
+    (is_fatal && !has_retried).then_some(Explanation { is_abort: true, ..explanation })
 }

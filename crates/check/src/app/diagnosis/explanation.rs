@@ -1,4 +1,4 @@
-//! The anomalies that Locklab can name, and the fixes that it can try.
+//! What a detector has found: the cause, its steps, and the fixes.
 
 use std::collections::BTreeSet;
 
@@ -10,53 +10,68 @@ use crate::app::model::{
     verdict::Verdict,
 };
 
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display, strum::VariantArray)]
-#[serde(rename_all = "kebab-case")]
-pub(crate) enum Anomaly {
-    #[strum(to_string = "Lost update")]
-    LostUpdate,
-    #[strum(to_string = "Check-then-act")]
-    CheckThenAct,
-    #[strum(to_string = "Write skew")]
-    WriteSkew,
-    #[strum(to_string = "Check of a missing row")]
-    MissingRow,
-    #[strum(to_string = "Read before the lock")]
-    ReadBeforeLock,
-    #[strum(to_string = "Lock released too early")]
-    EarlyRelease,
-    #[strum(to_string = "Expired lock")]
-    ExpiredLock,
-    #[strum(to_string = "Unchecked result")]
-    UncheckedResult,
-    #[strum(to_string = "Read-back")]
-    ReadBack,
-    #[strum(to_string = "Job before the commit")]
-    JobBeforeCommit,
-    #[strum(to_string = "Stale cache")]
-    StaleCache,
-    #[strum(to_string = "Lock order")]
-    LockOrder,
-    #[strum(to_string = "Gap lock")]
-    GapLock,
-    #[strum(to_string = "Lock upgrade")]
-    LockUpgrade,
-    #[strum(to_string = "Missing retry")]
-    MissingRetry,
-    #[strum(to_string = "Partial commit")]
-    PartialCommit,
-    #[strum(to_string = "Unrecognized repeat")]
-    UnrecognizedRepeat,
-    #[strum(to_string = "Swallowed error")]
-    SwallowedError,
-    #[strum(to_string = "Old snapshot")]
-    OldSnapshot,
-    #[strum(to_string = "Read skew")]
-    ReadSkew,
-    #[strum(to_string = "Interleaved writes")]
-    InterleavedWrites,
-    #[strum(to_string = "Handled conflict")]
-    HandledConflict,
+/// What the user should change. `report/advice_text.rs` has the words.
+#[derive(Debug, Clone)]
+pub(crate) enum Advice {
+    AdvisoryLock,
+    AtomicRedisCommand,
+    CallAfterWrite,
+    CheckLockResult,
+    CheckLockedRow,
+    CheckRowCount,
+    CommitBeforeRelease,
+    CommitWithRecord,
+    ComputeInUpsert,
+    ConstraintForCheck,
+    EnqueueAfterCommit,
+    ExclusiveLock,
+    GuardLaterWrite,
+    HoldLockUntilCommit,
+    IdempotencyKey,
+    LockAcrossWrites,
+    LockBeforeInsert,
+    LockBeforeSavepoint,
+    LockInCheck,
+    LockInTransaction,
+    LockParentBeforeDelete,
+    LockParentOrConstrain,
+    LockParentThenRead,
+    LockUntilCached,
+    OneRedisTransaction,
+    OneTransaction,
+    PrepareOrOneTransaction,
+    ReadCommitted,
+    ReadCommittedOrLock,
+    ReadUnderLock,
+    RecordEventId,
+    ReportFailure,
+    RetryTransaction,
+    RollBackAttempt,
+    RollBackOnFailure,
+    RowLockForLease,
+    Sequence,
+    SortLocks,
+    StopAfterViolation,
+    Upsert,
+    UseRedisReply,
+    UseReturning,
+    VersionedKey,
+    HandleViolation,
+    InsertBeforeCall { table: String },
+    LockCommonRow { is_transaction: bool },
+    LockRow { read: LockedRead, is_transaction: bool, has_call: bool },
+    OneSnapshot { is_one_commit: bool },
+    RelativeTotal { table: String },
+    UniqueConstraint { table: String, columns: Vec<String> },
+}
+
+/// Which read should lock its row.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum LockedRead {
+    Stale,
+    FirstOfSeveral,
+    /// The stale read cannot lock what it has missed, so a new one must come before it.
+    Additional,
 }
 
 /// A fix that the proxies or the testbed can apply without changing the application.
@@ -105,32 +120,27 @@ pub(crate) enum Trial {
 /// An anomaly, as it shows in one run.
 #[derive(Debug, Clone)]
 pub(crate) struct Explanation {
-    pub anomaly: Anomaly,
     pub cause: String,
-    pub advice: String,
+    pub advice: Advice,
     /// The steps whose source lines matter.
     pub culprits: Vec<StepIndex>,
     /// Further steps that a reader needs.
     pub context: Vec<StepIndex>,
     /// In the order in which they are tried.
     pub candidates: Vec<Candidate>,
+    /// Whether the database undid the conflicting write, so that no cycle shows the cause.
+    pub(super) is_abort: bool,
 }
 
 impl Explanation {
-    pub(super) fn new(
-        anomaly: Anomaly,
-        cause: impl Into<String>,
-        advice: impl Into<String>,
-    ) -> Self {
-        let cause = cause.into();
-        let advice = advice.into();
+    pub(super) fn new(cause: impl Into<String>, advice: Advice) -> Self {
         Self {
-            anomaly,
-            cause,
+            cause: cause.into(),
             advice,
             culprits: Vec::new(),
             context: Vec::new(),
             candidates: Vec::new(),
+            is_abort: false,
         }
     }
 

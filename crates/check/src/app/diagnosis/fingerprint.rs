@@ -2,11 +2,14 @@
 
 use crate::{
     app::{
-        diagnosis::anomaly::Diagnosis,
+        diagnosis::analysis::Diagnosis,
         judge::{comparison::record::Source, harm::Harm, outcome::Run},
-        model::statement::{
-            parsed::Statement,
-            reply::{Conflict, Reply},
+        model::{
+            statement::{
+                parsed::Statement,
+                reply::{Conflict, Reply},
+            },
+            step::StepIndex,
         },
         project::{accepted::Fingerprint, cast::Cast},
     },
@@ -19,15 +22,15 @@ pub(crate) fn of(harm: &Harm, run: &Run, diagnosis: &Diagnosis, cast: &Cast<'_>)
         Source::Redis => vec![without_ids(&difference.name)],
         _ => difference.subjects(),
     });
+    let summaries = |steps: &[StepIndex]| {
+        steps.iter().map(|step| summary(&run.steps[*step].statement)).collect()
+    };
     Fingerprint {
         operations: cast.routes(),
         verdict: harm.verdict,
         differences: subjects.collect(),
-        statements: diagnosis
-            .conflicting_steps()
-            .into_iter()
-            .map(|step| summary(&run.steps[step].statement))
-            .collect(),
+        statements: summaries(&diagnosis.conflicting_steps()),
+        alternatives: diagnosis.other_cycles.iter().map(|steps| summaries(steps)).collect(),
         error: error(run),
     }
 }

@@ -2,10 +2,12 @@
 
 use crate::app::{
     diagnosis::{
-        conflicting::StaleRead,
-        explanation::{Anomaly, Explanation},
-        timeline::Timeline,
+        explanation::{Advice, Explanation},
+        failed_run::FailedRun,
+        ranking::Cycle,
+        stale_read::StaleRead,
     },
+    judge::timeline::Timeline,
     model::{
         statement::{
             parsed::Statement,
@@ -42,70 +44,6 @@ fn releases(release: &Step, lock: &Step) -> bool {
     }
 }
 
-/// A try-lock that was refused, after which the operation did its work.
-pub(super) fn ignored_refusal(timeline: &Timeline<'_>) -> Option<Explanation> {
-    timeline
-        .all()
-        .filter(|it| {
-            timeline[*it].is_refused_lock()
-                && timeline[*it].statement.facts.if_locked != IfLocked::SkipRows
-        })
-        .find_map(|lock| {
-            let is_retry = |it: StepIndex| is_same_lock(&timeline[lock], &timeline[it]);
-            let write = timeline.after(lock).find(|it| timeline.is_lasting_work(*it))?;
-            let cause = format!("{} did not get the lock, but went on.", timeline.actor(lock));
-            let advice = "Check the result of the lock call, and stop or retry if it failed.";
-            (!timeline.after(lock).any(is_retry)).then(|| {
-                Explanation::new(Anomaly::UncheckedResult, cause, advice)
-                    .at(&[lock, write])
-                    .beside(timeline.twin(lock))
-            })
-        })
-}
-
-/// `is_after_commit` is whether the read has missed a write that was already committed.
-pub(super) fn explain(
-    timeline: &Timeline<'_>,
-    stale: StaleRead,
-    is_after_commit: bool,
-) -> Option<Explanation> {
-    let StaleRead { read, write, missed } = stale;
-    let is_relevant = |it: &StepIndex| {
-        let tables = &timeline[*it].statement.tables;
-        let is_shared =
-            timeline.of_others(*it).any(|other| is_same_lock(&timeline[*it], &timeline[other]));
-        is_lock(&timeline[*it])
-            && is_shared
-            && (!tables.is_empty() || !timeline[*it].reply.is_error())
-    };
-    let mut locks = timeline.before(write).filter(is_relevant);
-    let explanation = locks
-        .clone()
-        .filter(|it| timeline.time(*it) <= timeline.time(read))
-        .find_map(|lock| held_before(timeline, stale, lock, is_after_commit));
-    let explanation = explanation.or_else(|| {
-        let lock = locks.find(|it| {
-            timeline.time(*it) > timeline.time(read) && !is_released_at_once(&timeline[*it])
-        })?;
-        let tables = &timeline[lock].statement.tables;
-        let is_related = tables.is_empty()
-            || !tables.is_disjoint(&timeline[read].statement.tables)
-            || timeline.share_transaction(lock, write);
-        is_related.then(|| {
-            Explanation::new(
-                Anomaly::ReadBeforeLock,
-                format!(
-                    "{} took the lock, but acted on what it had read before.",
-                    timeline.actor(read)
-                ),
-                "Repeat the read and the check once you hold the lock, and use those values.",
-            )
-            .at(&[read, lock])
-        })
-    })?;
-    Some(explanation.beside([read, write, missed]).beside(timeline.twin(read)))
-}
-
 fn is_released_at_once(lock: &Step) -> bool {
     lock.transaction.is_none() && ends_with_transaction(&lock.statement)
 }
@@ -118,96 +56,129 @@ fn ends_with_transaction(lock: &Statement) -> bool {
     }
 }
 
-/// The lock came before the read, or is the read.
-fn held_before(
-    timeline: &Timeline<'_>,
-    StaleRead { read, write, missed }: StaleRead,
-    lock: StepIndex,
-    is_after_commit: bool,
-) -> Option<Explanation> {
-    let early =
-        |cause: String, advice: &str| Explanation::new(Anomaly::EarlyRelease, cause, advice);
-    if is_released_at_once(&timeline[lock]) && !timeline[lock].reply.is_empty() {
-        let cause = "Outside a transaction, this lock is released as soon as its statement ends."
-            .to_owned();
-        return Some(
-            early(cause, "Take the lock and do the write in one transaction.").at(&[lock, write]),
-        );
-    }
-    let mut between =
-        timeline.after(lock).take_while(|it| timeline.time(*it) < timeline.time(write));
-    let is_end = |it: &StepIndex| {
-        timeline[*it].statement.kind == Kind::End && timeline.share_transaction(lock, *it)
+/// Whether another actor asks for this lock too.
+fn is_shared(timeline: &Timeline<'_>, lock: StepIndex) -> bool {
+    timeline.of_others(lock).any(|other| is_same_lock(&timeline[lock], &timeline[other]))
+}
+
+/// The locks that should have protected the victim's write: those up to its read, and the later ones.
+fn locks_of(
+    StaleRead { timeline, read, write, .. }: StaleRead<'_>,
+) -> (Vec<StepIndex>, Vec<StepIndex>) {
+    let is_taken = |lock: &Step| {
+        is_lock(lock) && (!lock.statement.tables.is_empty() || !lock.reply.is_error())
     };
-    if let Some(end) =
-        between.find(is_end).filter(|_| ends_with_transaction(&timeline[lock].statement))
-    {
-        let (cause, advice) = match timeline[end].statement.ends_transaction() {
-            true => (
-                "The lock ended with its transaction, before the write.",
-                "Take the lock and do the write in one transaction.",
-            ),
-            false => (
-                "The rollback to a savepoint released the lock, which was taken after that savepoint.",
-                "Take the lock before the savepoint.",
-            ),
+    let locks =
+        timeline.before(write).filter(|it| is_taken(&timeline[*it]) && is_shared(timeline, *it));
+    locks.partition(|lock| timeline.time(*lock) <= timeline.time(read))
+}
+
+pub(super) fn expired(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
+    let is_grant = |step: &Step| step.statement.is_redis_claim() && step.has_effect();
+    let mut grants = timeline.all().filter(|step| is_grant(&timeline[*step]));
+    let first = grants.next()?;
+    let holder = timeline.actor(first);
+    let cause =
+        format!("{holder}'s lock expired while it was paused, and the other one acquired it.");
+    Some(Explanation::new(cause, Advice::RowLockForLease).at(&[first]).beside(grants.next()))
+}
+
+/// A try-lock that was refused, after which the operation did its work.
+pub(super) fn ignored_refusal(run: FailedRun<'_>, _: Cycle) -> Option<Explanation> {
+    let timeline = run.timeline;
+    let is_refused = |step: &Step| {
+        step.is_refused_lock() && step.statement.facts.if_locked != IfLocked::SkipRows
+    };
+    timeline.all().filter(|step| is_refused(&timeline[*step])).find_map(|lock| {
+        let is_retry = |later: StepIndex| is_same_lock(&timeline[lock], &timeline[later]);
+        let write = timeline.after(lock).find(|later| timeline.is_lasting_work(*later))?;
+        let cause = format!("{} did not get the lock, but went on.", timeline.actor(lock));
+        let explanation = Explanation::new(cause, Advice::CheckLockResult).at(&[lock, write]);
+        (!timeline.after(lock).any(is_retry)).then(|| explanation.beside(timeline.twin(lock)))
+    })
+}
+
+pub(super) fn outside_transaction(stale: StaleRead<'_>) -> Option<Explanation> {
+    let is_void = |lock: &Step| is_released_at_once(lock) && !lock.reply.is_empty();
+    let lock = locks_of(stale).0.into_iter().find(|lock| is_void(&stale.timeline[*lock]))?;
+    let cause = "Outside a transaction, this lock is released as soon as its statement ends.";
+    Some(Explanation::new(cause, Advice::LockInTransaction).at(&[lock, stale.write]))
+}
+
+pub(super) fn ended_with_transaction(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, write, .. } = stale;
+    let locks = locks_of(stale).0.into_iter();
+    let (lock, end) = locks
+        .filter(|lock| ends_with_transaction(&timeline[*lock].statement))
+        .find_map(|lock| {
+            let between = timeline.after(lock).take_while(|later| *later != write);
+            let mut ends = between.filter(|later| timeline[*later].statement.kind == Kind::End);
+            Some((lock, ends.find(|end| timeline.share_transaction(lock, *end))?))
+        })?;
+    let explanation = if timeline[end].statement.ends_transaction() {
+        let cause = "The lock ended with its transaction, before the write.";
+        Explanation::new(cause, Advice::LockInTransaction)
+    } else {
+        let cause =
+            "The rollback to a savepoint released the lock, which was taken after that savepoint.";
+        Explanation::new(cause, Advice::LockBeforeSavepoint)
+    };
+    Some(explanation.at(&[lock, write]).beside([end]))
+}
+
+/// Either actor has released the lock before its write became visible.
+pub(super) fn released_before_commit(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, write, missed, .. } = stale;
+    let of_both = |lock| [(timeline.twin(lock), missed), (Some(lock), write)];
+    locks_of(stale).0.into_iter().flat_map(of_both).find_map(|(lock, write)| {
+        let lock = lock.filter(|lock| timeline.actor(*lock) == timeline.actor(write))?;
+        let release =
+            timeline.after(lock).find(|later| releases(&timeline[*later], &timeline[lock]))?;
+        let (moment, advice) = match timeline.time(release) {
+            time if time >= timeline.visible_at(write)? => return None,
+            time if time > timeline.time(write) => ("its commit", Advice::CommitBeforeRelease),
+            _ => ("its write", Advice::HoldLockUntilCommit),
         };
-        return Some(early(cause.to_owned(), advice).at(&[lock, write]).beside([end]));
-    }
-    for (lock, write) in [(timeline.twin(lock), missed), (Some(lock), write)] {
-        let Some(lock) = lock.filter(|it| timeline[*it].slot == timeline[write].slot) else {
-            continue;
-        };
-        let release = timeline.after(lock).find(|it| releases(&timeline[*it], &timeline[lock]));
-        if let Some(release) = release
-            .filter(|it| timeline.visible_at(write).is_some_and(|at| timeline.time(*it) < at))
-        {
-            let (moment, advice) = match timeline.time(write) < timeline.time(release) {
-                true => ("its commit", "Commit first, and then release the lock."),
-                false => ("its write", "Hold the lock until the write is committed."),
-            };
-            let cause = format!("{} released the lock before {moment}.", timeline.actor(lock));
-            return Some(
-                early(cause, advice)
-                    .at(&[release, write])
-                    .beside([lock])
-                    .beside(timeline.twin(lock)),
-            );
-        }
-    }
-    let snapshot = timeline
-        .before(read)
-        .find(|it| timeline.share_transaction(*it, read))
-        .filter(|_| is_after_commit && lock != read)?;
-    Some(
-        Explanation::new(
-            Anomaly::OldSnapshot,
-            format!("{} read under the lock, but from a snapshot that its transaction took before it got the lock.", timeline.actor(read)),
-            "Run this transaction at `READ COMMITTED`, where each statement sees the latest commits.",
-        )
-        .at(&[snapshot, read])
-        .beside([lock])
-        .beside(timeline.twin(lock)),
-    )
+        let cause = format!("{} released the lock before {moment}.", timeline.actor(lock));
+        let explanation = Explanation::new(cause, advice).at(&[release, write]);
+        Some(explanation.beside([lock]).beside(timeline.twin(lock)))
+    })
+}
+
+pub(super) fn snapshot_before_lock(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, read, victim, .. } = stale;
+    let lock = locks_of(stale).0.into_iter().find(|lock| stale.is_after_commit && *lock != read)?;
+    let snapshot = timeline.before(read).find(|first| timeline.share_transaction(*first, read))?;
+    let cause = format!(
+        "{victim} read under the lock, but from a snapshot that its transaction took before it got the lock."
+    );
+    let explanation = Explanation::new(cause, Advice::ReadCommitted).at(&[snapshot, read]);
+    Some(explanation.beside([lock]).beside(timeline.twin(lock)))
+}
+
+pub(super) fn read_before_lock(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, read, write, victim, .. } = stale;
+    let lock = locks_of(stale).1.into_iter().find(|lock| !is_released_at_once(&timeline[*lock]))?;
+    let tables = &timeline[lock].statement.tables;
+    let is_related = tables.is_empty()
+        || !tables.is_disjoint(&timeline[read].statement.tables)
+        || timeline.share_transaction(lock, write);
+    let cause = format!("{victim} took the lock, but acted on what it had read before.");
+    is_related.then(|| Explanation::new(cause, Advice::ReadUnderLock).at(&[read, lock]))
 }
 
 /// Adds to the explanation of a race that each actor held a lock, but not the same one.
 pub(super) fn note_different_keys(
-    timeline: &Timeline<'_>,
-    StaleRead { read, missed, .. }: StaleRead,
+    stale: StaleRead<'_>,
     mut explanation: Explanation,
 ) -> Explanation {
-    let is_named_lock =
-        |it: &StepIndex| is_lock(&timeline[*it]) && timeline[*it].statement.tables.is_empty();
-    let [own, rival] = [read, missed].map(|it| timeline.before(it).rfind(is_named_lock));
-    let is_shared = |lock: StepIndex| {
-        timeline.of_others(lock).any(|it| is_same_lock(&timeline[lock], &timeline[it]))
-    };
-    let Some((own, rival)) =
-        own.zip(rival).filter(|(own, rival)| !is_shared(*own) && !is_shared(*rival))
-    else {
-        return explanation;
-    };
-    explanation.cause += " Each took a lock, but with another key.";
-    explanation.beside([own, rival])
+    let timeline = stale.timeline;
+    let is_named =
+        |step: &StepIndex| is_lock(&timeline[*step]) && timeline[*step].statement.tables.is_empty();
+    let locks = [stale.read, stale.missed].map(|step| timeline.before(step).rfind(is_named));
+    if locks.iter().all(|lock| lock.is_some_and(|lock| !is_shared(timeline, lock))) {
+        explanation.cause += " Each took a lock, but with another key.";
+        explanation.context.extend(locks.into_iter().flatten());
+    }
+    explanation
 }

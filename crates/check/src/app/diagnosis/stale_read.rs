@@ -1,368 +1,347 @@
-//! Names the anomaly of a cycle that begins with a stale read, and chooses the advice.
+//! Detects the anomalies of a cycle that begins with a stale read.
 
-use std::collections::BTreeSet;
+use std::{cmp, collections::BTreeSet};
 
 use crate::app::{
     diagnosis::{
-        conflicting::{Conflicting, StaleRead},
-        explanation::{Anomaly, Candidate, Explanation},
-        graph::{Cycle, DependencyKind},
-        locks,
-        overlap::{self, Overlap},
+        explanation::{Advice, Candidate, Explanation, LockedRead},
+        failed_run::FailedRun,
+        ranking::Cycle,
+    },
+    judge::{
+        graph::{Dependency, DependencyKind},
         timeline::Timeline,
     },
     model::{
+        ids::Slot,
+        overlap::{Access, Overlap, overlap},
         statement::{
-            dialect::Dialect,
+            parsed::Statement,
             reply::{Conflict, Reply},
             sql_facts::{Aggregate, Kind, Verb},
             sql_tokenizer::Assignment,
         },
-        step::{Step, StepIndex},
+        step::StepIndex,
     },
 };
 
-const SERIALIZABLE: &str = "run the transaction at `SERIALIZABLE`, and retry it when it fails";
-
-/// The most further reads that are shown, and tried with `FOR UPDATE`.
+/// The most stale reads that are shown, and tried with `FOR UPDATE`.
 const READS_MAX: usize = 3;
 /// The most further writes that are shown, if it is unknown which one a read has missed.
 const WRITES_MAX: usize = 2;
 
-pub(super) fn explain(conflicting: Conflicting<'_>) -> Option<Explanation> {
-    let Conflicting { timeline, graph, cycle, .. } = conflicting;
-    let read = cycle.out.from;
-    // A copy that a later write of its source relies on is a read like any other.
-    let is_plain_read = timeline[read].statement.is_copy
-        && cycle.back.kind == DependencyKind::WriteWrite
-        && timeline.time(read) < timeline.time(cycle.back.to);
-    let is_hidden = overlap::has_hidden_check(&timeline[read]) && !is_plain_read;
-    let write = decided_write(conflicting).filter(|_| !is_hidden).unwrap_or(read);
-    let stale = StaleRead { read, write, missed: cycle.out.to };
-    let explanation = match locks::explain(timeline, stale, graph.is_after_commit(&cycle.out)) {
-        Some(explanation) => explanation,
-        None if is_hidden => one_statement(timeline, stale).at(&[read]),
-        None => locks::note_different_keys(
+#[derive(Clone, Copy)]
+pub(super) struct StaleRead<'a> {
+    pub run: FailedRun<'a>,
+    pub timeline: &'a Timeline<'a>,
+    pub read: StepIndex,
+    /// What the victim then did. It is the read itself if nothing followed.
+    pub write: StepIndex,
+    /// The rival's write that the read missed.
+    pub missed: StepIndex,
+    pub victim: Slot,
+    pub rival: Slot,
+    /// Whether that write was committed before the read returned.
+    pub is_after_commit: bool,
+    /// Whether the read is a check inside a write.
+    is_hidden: bool,
+    out: Dependency,
+    back: Dependency,
+}
+
+impl<'a> StaleRead<'a> {
+    pub(super) fn of(run: FailedRun<'a>, cycle: Cycle) -> Option<Self> {
+        let Cycle { out, back } = cycle;
+        let timeline = run.timeline;
+        let read = out.from;
+        // A copy that a later write of its source relies on is a read like any other.
+        let is_plain_read = timeline[read].statement.is_copy
+            && back.kind == DependencyKind::WriteWrite
+            && timeline.time(read) < timeline.time(back.to);
+        let is_hidden = timeline[read].has_hidden_check() && !is_plain_read;
+        (out.kind == DependencyKind::ReadWrite && !cycle.is_through_queue(timeline)).then(|| Self {
+            run,
             timeline,
-            stale,
-            without_lock(conflicting, stale)?.at(&[read, write]),
-        ),
-    };
-    let twins = [read, write].into_iter().filter_map(|step| timeline.twin(step));
-    let other_reads: Vec<StepIndex> =
-        graph.stale_reads(cycle.out, write).into_iter().take(READS_MAX).collect();
-    let culprits: BTreeSet<StepIndex> =
-        explanation.culprits.iter().chain(&other_reads).copied().collect();
-    let other_writes = graph.alternative_writes(cycle.out).take(WRITES_MAX);
-    Some(explanation.at(&Vec::from_iter(culprits)).beside(twins).beside(other_writes))
+            read,
+            write: decided_write(run, cycle).filter(|_| !is_hidden).unwrap_or(read),
+            missed: out.to,
+            victim: timeline.actor(read),
+            rival: timeline.actor(out.to),
+            is_after_commit: run.graph.is_after_commit(&out),
+            is_hidden,
+            out,
+            back,
+        })
+    }
+
+    /// Adds the steps that every explanation of a stale read shows.
+    pub(super) fn complete(self, explanation: Explanation) -> Explanation {
+        let Self { timeline, read, write, missed, .. } = self;
+        let mut culprits = BTreeSet::from_iter(self.stale_reads());
+        culprits.extend(&explanation.culprits);
+        let twins = [read, write].into_iter().filter_map(|step| timeline.twin(step));
+        let is_alternative = |edge: &&Dependency| {
+            let [own, other] = [missed, edge.to].map(|step| &timeline[step].statement);
+            self.out.overlap == Overlap::Possible
+                && edge.from == read
+                && other.target == own.target
+                && other.label() != own.label()
+        };
+        let other_writes =
+            self.misses().filter(is_alternative).map(|edge| edge.to).take(WRITES_MAX);
+        explanation.at(&Vec::from_iter(culprits)).beside(twins.chain(other_writes).chain([write]))
+    }
+
+    /// Where a read of the victim has missed a write of the rival.
+    fn misses(self) -> impl Iterator<Item = &'a Dependency> {
+        self.run.graph.edges.iter().filter(move |edge| {
+            edge.kind == DependencyKind::ReadWrite
+                && edge.overlap >= Overlap::Possible
+                && [edge.from, edge.to].map(|step| self.timeline.actor(step))
+                    == [self.victim, self.rival]
+        })
+    }
+
+    /// The reads that have missed the same write. Any of them may have supplied the old value.
+    fn stale_reads(self) -> impl Iterator<Item = StepIndex> {
+        let is_alike = move |edge: &&Dependency| {
+            edge.to == self.missed
+                && self.timeline.time(edge.from) < self.timeline.time(self.write)
+                && self.timeline[edge.from].is_read()
+                && (edge.overlap == Overlap::Certain || self.run.graph.has_evidence(edge))
+        };
+        self.misses().filter(is_alike).map(|edge| edge.from).take(READS_MAX)
+    }
+
+    /// Those of the read, the write and the missed write.
+    fn statements(self) -> [&'a Statement; 3] {
+        [self.read, self.write, self.missed].map(|step| &self.timeline[step].statement)
+    }
+
+    /// The table of the missed write, if the read names it. What a view or a routine reads is unknown.
+    fn table(self) -> Option<&'a String> {
+        let [reader, _, missed] = self.statements();
+        missed.target.as_ref().filter(|table| reader.tables.contains(*table))
+    }
+
+    /// Whether the victim stores a value of its own in a column that the rival has set.
+    fn overwrites(self) -> bool {
+        let [earlier, later] =
+            [self.back.from, self.back.to].map(|it| &self.timeline[it].statement);
+        let is_shared = |column: &str| earlier.is_insert() || earlier.clauses.assigns(column);
+        self.back.kind == DependencyKind::WriteWrite
+            && later.clauses.assignments.iter().any(|it| !it.is_relative && is_shared(&it.column))
+    }
+
+    /// For example, "A had read orders before B changed it".
+    fn premise(self) -> String {
+        let Self { timeline, victim, rival, .. } = self;
+        let is_earlier = timeline.time(self.read) < timeline.time(self.missed);
+        let moment = if is_earlier { "changed it" } else { "committed its change" };
+        format!(
+            "{victim} had read {} before {rival} {moment}",
+            self.table().map_or("the data", |it| it)
+        )
+    }
+
+    fn overwrite_cause(self) -> String {
+        format!("{}, and then overwrote {}'s write.", self.premise(), self.rival)
+    }
+
+    fn explain(self, cause: String, advice: Advice) -> Explanation {
+        Explanation::new(cause, advice).at(&[self.read, self.write])
+    }
+
+    fn serializable(self) -> Option<Candidate> {
+        self.timeline.share_transaction(self.read, self.write).then_some(Candidate::Serializable)
+    }
 }
 
 /// The victim's later write that best explains the harm.
-fn decided_write(
-    Conflicting { timeline, harmed, cycle: Cycle { out, back }, .. }: Conflicting<'_>,
-) -> Option<StepIndex> {
+fn decided_write(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<StepIndex> {
+    let timeline = run.timeline;
     let is_candidate = |write: &StepIndex| {
         let statement = &timeline[*write].statement;
-        let is_own_key = statement.kind != Kind::Redis || *write == back.to || harmed.is_empty();
+        let is_own_key = statement.kind != Kind::Redis || *write == back.to || run.has_right_data();
         (timeline[*write].has_effect() || *write == back.to && statement.may_change()) && is_own_key
     };
     timeline.after(out.from).filter(is_candidate).min_by_key(|write| {
-        let is_harmful = harmed.is_written_by(&timeline[*write]);
+        let is_harmful = run.is_harmful(*write);
         let is_call = timeline[*write].statement.kind == Kind::Call;
         (!(is_harmful && is_call), *write != back.to, !is_harmful, timeline.time(*write))
     })
 }
 
-fn without_lock(conflicting: Conflicting<'_>, stale: StaleRead) -> Option<Explanation> {
-    let Conflicting { timeline, graph, cycle: Cycle { out, back }, .. } = conflicting;
-    let StaleRead { read, write, missed } = stale;
-    let [reader, writer, rival_write] = [read, write, missed].map(|step| &timeline[step].statement);
-    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
-    let table = read_table(timeline, stale).unwrap_or("the data");
-    let moment = moment(timeline, stale);
-    let is_aggregate = !reader.facts.aggregates.is_empty();
-    let overwrites = back.kind == DependencyKind::WriteWrite
-        && overwrites(&timeline[back.from], &timeline[back.to]);
-    let explanation = if reader.facts.verb == Verb::Delete && rival_write.is_insert() {
-        Explanation::new(
-            Anomaly::WriteSkew,
-            format!("{victim}'s `DELETE` did not see the rows that {rival} inserted."),
-            "Lock the parent row with `FOR UPDATE` before the `DELETE`, in one transaction with the inserts.",
-        )
-    } else if graph.is_after_commit(&out) {
-        after_commit(timeline, stale)
-    } else if back.kind == DependencyKind::WriteRead && overlap::is_read(&timeline[back.to]) {
-        let start = if timeline.share_transaction(missed, back.from) || missed == back.from {
-            "Read"
-        } else {
-            "Commit the writes in one transaction, and read"
-        };
-        let advice = format!(
-            "{start} both values in one statement, or in one transaction at `REPEATABLE READ`."
-        );
-        Explanation::new(
-            Anomaly::ReadSkew,
-            format!(
-                "One of {victim}'s reads saw a write of {rival}, and another one missed a write of {rival}."
-            ),
-            advice,
-        )
-    } else if read == write {
-        return None;
-    } else if reader.kind == Kind::Redis {
-        let advice = "Read and write the key in one command, such as `INCR`, `GETDEL` or `SET key token NX PX ttl`, or in a Lua script.";
-        Explanation::new(
-            Anomaly::CheckThenAct,
-            format!(
-                "{victim} had read the key before {rival} changed it, and acted on the old value."
-            ),
-            advice,
-        )
-        .beside([back.to])
-    } else if overwrites && writer.is_insert() {
-        let advice = "Compute the new value inside the upsert, from the stored column. `FOR UPDATE` cannot lock a row that does not exist.";
-        Explanation::new(
-            Anomaly::LostUpdate,
-            format!(
-                "{victim} had read {table} before {rival} {moment}, and then overwrote {rival}'s write."
-            ),
-            advice,
-        )
-    } else if overwrites
-        && rival_write.is_insert()
-        && writer.target != rival_write.target
-        && conflicting.harmed.is_written_by(&timeline[write])
-    {
-        let advice = format!(
-            "Change the total relative to its stored value, as in `SET n = n + 1`. Or lock the row of {} with `FOR UPDATE` first, and compute and store the total in that transaction.",
-            writer.target.as_deref()?
-        );
-        Explanation::new(
-            Anomaly::LostUpdate,
-            format!(
-                "{victim} had read {table} before {rival} {moment}, and then overwrote {rival}'s write."
-            ),
-            advice,
-        )
-    } else if rival_write.is_insert()
-        && !is_aggregate
-        && timeline[read].reply.is_empty()
-        && read_table(timeline, stale).is_some()
-    {
-        missing_row(conflicting, stale)
-    } else if back.kind == DependencyKind::ReadWrite
-        && overlap::of_writes(&timeline[missed], &timeline[back.to]) == Overlap::None
-    {
-        write_skew(timeline, stale)
-    } else {
-        one_row(conflicting, stale, overwrites)
-    };
-    Some(explanation)
-}
-
-/// The table of the missed write, if the read names it. What a view or a routine reads is unknown.
-fn read_table<'t>(
-    timeline: &'t Timeline<'_>,
-    StaleRead { read, missed, .. }: StaleRead,
-) -> Option<&'t str> {
-    timeline[missed]
-        .statement
-        .target
-        .as_deref()
-        .filter(|table| timeline[read].statement.tables.contains(*table))
-}
-
-/// What the other actor did only after the stale read.
-fn moment(timeline: &Timeline<'_>, StaleRead { read, missed, .. }: StaleRead) -> &'static str {
-    if timeline.time(read) < timeline.time(missed) { "changed it" } else { "committed its change" }
-}
-
-/// Whether `later` stores a value of its client in a column that `earlier` has set.
-fn overwrites(earlier: &Step, later: &Step) -> bool {
-    let is_shared =
-        |column: &str| earlier.statement.is_insert() || earlier.statement.clauses.assigns(column);
-    later.statement.clauses.assignments.iter().any(|it| !it.is_relative && is_shared(&it.column))
-}
-
-fn after_commit(timeline: &Timeline<'_>, StaleRead { read, missed, .. }: StaleRead) -> Explanation {
-    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
-    if timeline.has_waited(read) {
-        return Explanation::new(
-            Anomaly::WriteSkew,
-            format!(
-                "{victim}'s read waited for a lock, but did not see the row that {rival} inserted meanwhile. `FOR UPDATE` locks only rows that exist."
-            ),
-            "Lock one row that both need, such as the parent row, and read with the next statement. For a number, use a sequence, or a counter row that one `UPDATE` increments.",
-        );
-    }
-    let first = timeline.before(read).find(|earlier| timeline.share_transaction(*earlier, read));
-    Explanation::new(
-        Anomaly::OldSnapshot,
-        format!("{victim} read after {rival}'s commit, but from a snapshot that its transaction had taken before."),
-        "Run this transaction at `READ COMMITTED`, where each statement sees the latest commits. In MySQL, `FOR UPDATE` on that read does so too.",
-    ).beside(first).trying((timeline.occurrence(read) == 0).then(|| Candidate::ForUpdate(timeline[read].statement.label())))
-}
-
-fn write_skew(
-    timeline: &Timeline<'_>,
-    StaleRead { read, write, missed }: StaleRead,
-) -> Explanation {
-    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
-    let cause = format!(
-        "{victim}'s read missed {rival}'s write, and {rival}'s read missed {victim}'s. They wrote different rows."
-    );
-    if timeline[read].statement.facts.aggregates.contains(&Aggregate::Max)
-        && timeline[write].statement.is_insert()
-    {
-        return Explanation::new(
-            Anomaly::WriteSkew,
-            cause,
-            "Take the value from a sequence, or from a counter row that one `UPDATE` increments.",
-        );
-    }
-    let is_transaction = timeline.share_transaction(read, write);
-    let scope = if is_transaction {
-        "Before the check"
-    } else {
-        "In one transaction with the check and the write"
-    };
-    let advice = format!(
-        "{scope}, lock one row that both need with `FOR UPDATE`, such as the parent row. Or {SERIALIZABLE}."
-    );
-    Explanation::new(Anomaly::WriteSkew, cause, advice)
-        .trying(is_transaction.then_some(Candidate::Serializable))
-}
-
-fn one_statement(
-    timeline: &Timeline<'_>,
-    StaleRead { read, missed, .. }: StaleRead,
-) -> Explanation {
-    let statement = &timeline[read].statement;
-    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
-    let advice = if statement.is_insert() && statement.facts.has_not_exists {
-        format!("Add a unique or an exclusion constraint for the condition. Or {SERIALIZABLE}.")
-    } else {
-        format!("Make the check lock a row that both need, with `FOR UPDATE`. Or {SERIALIZABLE}.")
-    };
+pub(super) fn check_inside_write(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { victim, rival, .. } = stale;
+    let [statement, ..] = stale.statements();
+    let is_guarded_insert = statement.is_insert() && statement.facts.has_not_exists;
+    let advice = if is_guarded_insert { Advice::ConstraintForCheck } else { Advice::LockInCheck };
     let cause = format!(
         "{victim}'s statement makes a check of its own, and began before {rival}'s write was committed."
     );
-    Explanation::new(Anomaly::WriteSkew, cause, advice).trying([Candidate::Serializable])
+    stale.is_hidden.then(|| stale.explain(cause, advice).trying([Candidate::Serializable]))
 }
 
-fn missing_row(
-    Conflicting { timeline, baseline, .. }: Conflicting<'_>,
-    StaleRead { read, write, missed }: StaleRead,
-) -> Explanation {
-    let [reader, writer] = [read, write].map(|step| &timeline[step].statement);
-    let table = timeline[missed].statement.target.clone().unwrap_or_default();
+pub(super) fn delete_missed_insert(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { victim, rival, .. } = stale;
+    let [reader, _, missed] = stale.statements();
+    let cause = format!("{victim}'s `DELETE` did not see the rows that {rival} inserted.");
+    (reader.facts.verb == Verb::Delete && missed.is_insert())
+        .then(|| stale.explain(cause, Advice::LockParentBeforeDelete))
+}
+
+pub(super) fn insert_during_wait(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, read, victim, rival, .. } = stale;
+    let cause = format!(
+        "{victim}'s read waited for a lock, but did not see the row that {rival} inserted meanwhile. `FOR UPDATE` locks only rows that exist."
+    );
+    (stale.is_after_commit && timeline.has_waited(read))
+        .then(|| stale.explain(cause, Advice::LockParentThenRead))
+}
+
+pub(super) fn old_snapshot(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, read, victim, rival, .. } = stale;
+    let first = timeline.before(read).find(|earlier| timeline.share_transaction(*earlier, read));
+    let cause = format!(
+        "{victim} read after {rival}'s commit, but from a snapshot that its transaction had taken before."
+    );
+    let lock = Candidate::ForUpdate(timeline[read].statement.label());
+    let explanation = stale.explain(cause, Advice::ReadCommittedOrLock).beside(first);
+    stale
+        .is_after_commit
+        .then(|| explanation.trying((timeline.occurrence(read) == 0).then_some(lock)))
+}
+
+pub(super) fn read_skew(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, missed, back, victim, rival, .. } = stale;
+    let is_one_commit = timeline.share_transaction(missed, back.from) || missed == back.from;
+    let cause = format!(
+        "One of {victim}'s reads saw a write of {rival}, and another one missed a write of {rival}."
+    );
+    (back.kind == DependencyKind::WriteRead && timeline[back.to].is_read())
+        .then(|| stale.explain(cause, Advice::OneSnapshot { is_one_commit }))
+}
+
+pub(super) fn stale_key(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { victim, rival, .. } = stale;
+    let [reader, ..] = stale.statements();
+    let cause =
+        format!("{victim} had read the key before {rival} changed it, and acted on the old value.");
+    (reader.kind == Kind::Redis).then(|| stale.explain(cause, Advice::AtomicRedisCommand))
+}
+
+pub(super) fn overwriting_upsert(stale: StaleRead<'_>) -> Option<Explanation> {
+    let [_, writer, _] = stale.statements();
+    (stale.overwrites() && writer.is_insert())
+        .then(|| stale.explain(stale.overwrite_cause(), Advice::ComputeInUpsert))
+}
+
+/// The victim stores a total of rows, to which the rival has added one.
+pub(super) fn stale_total(stale: StaleRead<'_>) -> Option<Explanation> {
+    let [_, writer, missed] = stale.statements();
+    let table = writer.target.clone().filter(|_| writer.target != missed.target)?;
+    (stale.overwrites() && missed.is_insert() && stale.run.is_harmful(stale.write))
+        .then(|| stale.explain(stale.overwrite_cause(), Advice::RelativeTotal { table }))
+}
+
+pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, read, write, victim, rival, .. } = stale;
+    let [reader, writer, missed] = stale.statements();
+    let table = stale.table()?.clone();
+    if !missed.is_insert()
+        || !reader.facts.aggregates.is_empty()
+        || !timeline[read].reply.is_empty()
+    {
+        return None;
+    }
     let mut cause = format!(
-        "{} found no row in {table}, and acted on that, although {} inserted one.",
-        timeline.actor(read),
-        timeline.actor(missed)
+        "{victim} found no row in {table}, and acted on that, although {rival} inserted one."
     );
     if reader.is_locking() {
         cause += " `FOR UPDATE` locks only rows that exist.";
     }
-    let explanation = |advice: String| Explanation::new(Anomaly::MissingRow, cause.clone(), advice);
     let mut seen = BTreeSet::new();
-    let columns = Vec::from_iter(
-        reader.clauses.equalities.iter().filter(|column| seen.insert(*column)).cloned(),
-    );
-    let serializable = timeline.share_transaction(read, write).then_some(Candidate::Serializable);
-    if timeline[write].reply.conflict() == Some(Conflict::Constraint) {
-        let method = match baseline.cast.project.db {
-            Dialect::Postgres => {
-                "insert with `ON CONFLICT DO NOTHING`, and then read the row again. The error itself would abort an open transaction."
-            }
-            Dialect::Mysql => {
-                "insert with `ON DUPLICATE KEY UPDATE id = id`, and then read the row again with `FOR UPDATE`. At `REPEATABLE READ`, a plain read would still find no row."
-            }
-        };
-        return explanation(format!("Keep the constraint, and handle its conflict: {method}"));
-    }
-    if writer.kind == Kind::Call {
-        return explanation(format!(
-            "Insert the row into {table} before the call, under a unique constraint, and make the call only if that succeeded."
-        ));
-    }
-    if columns.is_empty() || reader.clauses.has_other_filter || reader.tables.len() > 1 {
-        return explanation(format!("Lock a parent row with `FOR UPDATE` before the check, in one transaction with the insert. Or add a constraint that rejects the second row. Or {SERIALIZABLE}.")).trying(serializable);
-    }
-    explanation(format!("If only one such row may exist, add a unique constraint on {table} ({}), and handle its violation.", columns.join(", "))).trying([Candidate::UniqueIndex { table, columns }]).trying(serializable)
+    let mut columns = reader.clauses.equalities.clone();
+    columns.retain(|column| seen.insert(column.clone()));
+    Some(if timeline[write].reply.conflict() == Some(Conflict::Constraint) {
+        stale.explain(cause, Advice::HandleViolation)
+    } else if writer.kind == Kind::Call {
+        stale.explain(cause, Advice::InsertBeforeCall { table })
+    } else if columns.is_empty() || reader.clauses.has_other_filter || reader.tables.len() > 1 {
+        stale.explain(cause, Advice::LockParentOrConstrain).trying(stale.serializable())
+    } else {
+        let index = Candidate::UniqueIndex { table: table.clone(), columns: columns.clone() };
+        let explanation = stale.explain(cause, Advice::UniqueConstraint { table, columns });
+        explanation.trying([index]).trying(stale.serializable())
+    })
 }
 
-fn one_row(
-    Conflicting { timeline, graph, harmed, cycle: Cycle { out, back }, .. }: Conflicting<'_>,
-    StaleRead { read, write, missed }: StaleRead,
-    overwrites: bool,
-) -> Explanation {
-    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
-    let reader = &timeline[read].statement;
-    let moment = moment(timeline, StaleRead { read, write, missed });
-    let table = read_table(timeline, StaleRead { read, write, missed }).unwrap_or("the data");
-    let last =
-        [write, back.to].into_iter().max_by_key(|step| timeline.time(*step)).unwrap_or(write);
-    let is_transaction = timeline.share_transaction(read, last);
-    let other_reads: Vec<StepIndex> =
-        graph.stale_reads(out, write).into_iter().take(READS_MAX).collect();
-    let is_lockable = reader.facts.aggregates.is_empty() && !timeline[missed].statement.is_insert();
-    let mut advice = match (is_lockable, other_reads.iter().any(|other| *other != read)) {
-        (false, _) => "Before that read, lock a row that both need with `FOR UPDATE`",
-        (true, true) => "Lock the row with `FOR UPDATE` at its first read",
-        (true, false) => "Read the row with `FOR UPDATE`",
+pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, missed, back, victim, rival, .. } = stale;
+    let [reader, writer, _] = stale.statements();
+    let shared = overlap(Access::Write(&timeline[missed]), Access::Write(&timeline[back.to]));
+    if back.kind != DependencyKind::ReadWrite || shared >= Overlap::Possible {
+        return None;
     }
-    .to_owned();
-    advice += if is_transaction { "." } else { ", in one transaction with the write." };
-    if timeline[write].statement.kind == Kind::Call {
-        advice += " If the service accepts an idempotency key, also send one that is the same for both, such as the row's id.";
-    }
-    let returns_it = |assignment: &Assignment| matches!(&timeline[read].reply, Reply::Rows { columns, .. } if columns.is_empty() || columns.iter().any(|name| name.to_lowercase().ends_with(&assignment.column)));
-    // If both set the same state, such as 'shipped', the harm is in what they do besides.
-    let sets_same_state = timeline[missed].statement.text == timeline[back.to].statement.text
-        && !harmed.is_written_by(&timeline[back.to])
-        && timeline[back.to]
-            .statement
-            .clauses
-            .values
-            .first()
-            .is_some_and(|it| it.parse::<f64>().is_err());
-    let is_lost = overwrites
-        && !sets_same_state
-        && timeline[missed].statement.target == timeline[back.to].statement.target
-        && (harmed.is_written_by(&timeline[back.to])
-            || write == back.to
-                && timeline[write].statement.clauses.assignments.iter().any(returns_it));
-    let explanation = if is_lost {
-        Explanation::new(
-            Anomaly::LostUpdate,
-            format!(
-                "{victim} had read {table} before {rival} {moment}, and then overwrote {rival}'s write."
-            ),
-            advice,
-        )
-    } else {
-        Explanation::new(
-            Anomaly::CheckThenAct,
-            format!(
-                "{victim} had read {table} before {rival} {moment}, and acted on the old value."
-            ),
-            advice,
-        )
-    };
-    let mut reads = Vec::from_iter(
-        other_reads
-            .into_iter()
-            .chain([read])
-            .filter(|step| {
-                is_lockable
-                    && timeline[*step].statement.kind == Kind::Read
-                    && timeline.share_transaction(*step, last)
-            })
-            .map(|step| timeline[step].statement.label()),
+    let cause = format!(
+        "{victim}'s read missed {rival}'s write, and {rival}'s read missed {victim}'s. They wrote different rows."
     );
-    reads.dedup();
-    explanation
-        .trying(reads.into_iter().map(Candidate::ForUpdate))
+    if reader.facts.aggregates.contains(&Aggregate::Max) && writer.is_insert() {
+        return Some(stale.explain(cause, Advice::Sequence));
+    }
+    let is_transaction = stale.serializable().is_some();
+    Some(
+        stale.explain(cause, Advice::LockCommonRow { is_transaction }).trying(stale.serializable()),
+    )
+}
+
+pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, read, write, back, .. } = stale;
+    let [missed, last] = [stale.missed, back.to].map(|step| &timeline[step].statement);
+    let is_read = |assignment: &Assignment| {
+        let Reply::Rows { columns, .. } = &timeline[read].reply else { return false };
+        columns.is_empty()
+            || columns.iter().any(|name| name.to_lowercase().ends_with(&assignment.column))
+    };
+    // If both set the same state, such as 'shipped', the harm is in what they do besides.
+    let sets_same_state = missed.text == last.text
+        && last.clauses.values.first().is_some_and(|value| value.parse::<f64>().is_err());
+    let is_computed =
+        write == back.to && !sets_same_state && last.clauses.assignments.iter().any(is_read);
+    let is_lost = stale.run.is_harmful(back.to) || is_computed;
+    (stale.overwrites() && missed.target == last.target && is_lost)
+        .then(|| with_row_lock(stale, stale.overwrite_cause()))
+}
+
+pub(super) fn check_then_act(stale: StaleRead<'_>) -> Option<Explanation> {
+    Some(with_row_lock(stale, format!("{}, and acted on the old value.", stale.premise())))
+}
+
+fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {
+    let StaleRead { timeline, read, write, back, .. } = stale;
+    let [reader, writer, missed] = stale.statements();
+    let last = cmp::max_by_key(write, back.to, |step| timeline.time(*step));
+    let is_transaction = timeline.share_transaction(read, last);
+    let is_lockable = reader.facts.aggregates.is_empty() && !missed.is_insert();
+    let locked = match stale.stale_reads().any(|other| other != read) {
+        _ if !is_lockable => LockedRead::Additional,
+        true => LockedRead::FirstOfSeveral,
+        false => LockedRead::Stale,
+    };
+    let can_lock = |step: &StepIndex| {
+        is_lockable
+            && timeline[*step].statement.kind == Kind::Read
+            && timeline.share_transaction(*step, last)
+    };
+    let reads = stale.stale_reads().chain([read]).filter(can_lock);
+    let mut locks: Vec<_> =
+        reads.map(|step| Candidate::ForUpdate(timeline[step].statement.label())).collect();
+    locks.dedup();
+    let advice =
+        Advice::LockRow { read: locked, is_transaction, has_call: writer.kind == Kind::Call };
+    stale
+        .explain(cause, advice)
+        .trying(locks)
         .trying(is_transaction.then_some(Candidate::Serializable))
 }

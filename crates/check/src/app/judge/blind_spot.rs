@@ -7,9 +7,10 @@ use crate::{
             baseline::Baseline,
             comparison::pattern::{LooseCell, Uncompared},
             gap::{self, Gap, Gaps},
-            interleaving::{self, Interleaving},
+            graph::{Dependency, DependencyKind, Graph},
             outcome::Run,
             references::Reference,
+            timeline::Timeline,
         },
         model::{statement::reply::Reply, step::Step, table},
     },
@@ -39,11 +40,20 @@ pub(crate) fn add_of_pass(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
     if run.plan.pauses.is_empty() || !has_generated_key && !has_loose_cell {
         return;
     }
-    let interleaving = interleaving::of(run);
-    if has_generated_key && !interleaving.reads.is_empty() {
+    let timeline = Timeline::new(run);
+    let mut reads = Vec::new();
+    let mut writes = Vec::new();
+    for Dependency { kind, from, to, .. } in Graph::new(&timeline, baseline).cyclic_edges() {
+        match kind {
+            DependencyKind::ReadWrite => reads.push(&run.steps[*from]),
+            DependencyKind::WriteRead => reads.push(&run.steps[*to]),
+            DependencyKind::WriteWrite => writes.extend([&run.steps[*from], &run.steps[*to]]),
+        }
+    }
+    if has_generated_key && !reads.is_empty() {
         gap::add(gaps, Gap::UncomparedValue, ["a Redis key with a generated name".to_owned()]);
     }
-    gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run, &interleaving));
+    gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run, &reads, &writes));
 }
 
 /// Adds the values that the operations read and write, and in which any value would pass.
@@ -99,12 +109,13 @@ pub(super) fn key_name((_, key): &KeyId) -> String {
     format!("the Redis key {}", shorten(&String::from_utf8_lossy(key), 60))
 }
 
-/// If the actors have interleaved, the cells whose value could be wrong without failing the comparison:
+/// The cells in which the `reads` and `writes` of a cycle could have left a wrong value that matches:
 /// a hash, a short random code, a measured amount, or a time that is more than the time of the write.
 fn loose_cells(
     matching: &[&Reference],
     run: &Run,
-    Interleaving { reads, writes }: &Interleaving<'_>,
+    reads: &[&Step],
+    writes: &[&Step],
 ) -> Vec<String> {
     let sets = |write: &Step, cell: &LooseCell<'_>| {
         let column = cell.column.to_lowercase();

@@ -14,7 +14,7 @@ use crate::{
         statement::{
             parsed::{Statement, is_redis_read},
             reply::{Conflict, Reply},
-            sql_facts::{IfLocked, Kind},
+            sql_facts::{IfLocked, Interior, Kind},
         },
     },
     engine::redis_command::KeyId,
@@ -129,6 +129,31 @@ impl Step {
     pub(crate) fn written_keys(&self) -> impl Iterator<Item = KeyId> {
         let writes = self.statement.commands.iter().filter(|(name, _)| !is_redis_read(name));
         writes.map(|(_, key)| (self.database, key.clone()))
+    }
+
+    /// Whether the database checks something for this step that its text does not show.
+    pub(crate) fn has_hidden_check(&self) -> bool {
+        let statement = &self.statement;
+        matches!(statement.interior, Interior::HiddenCheck | Interior::CheckedWrite)
+            || statement.is_deferred_triggers()
+    }
+
+    /// Whether a step only reads, perhaps with a lock.
+    pub(crate) fn is_read(&self) -> bool {
+        let statement = &self.statement;
+        match statement.kind {
+            Kind::Read => true,
+            Kind::Write => statement.is_locking() && !statement.tables.is_empty(),
+            Kind::Redis => !statement.may_change(),
+            _ => false,
+        }
+    }
+
+    /// Whether the database or Redis turned a write down. Its sender learns from that as from a read.
+    pub(crate) fn is_turned_down(&self) -> bool {
+        self.is_void_write()
+            || self.reply.conflict() == Some(Conflict::Constraint)
+            || self.statement.is_redis_claim() && self.reply.is_empty()
     }
 
     /// Whether a try-lock said that another actor has the lock.

@@ -30,6 +30,8 @@ pub(crate) struct Fingerprint {
     pub differences: BTreeSet<String>,
     /// The verb and the table of each conflicting statement.
     pub statements: BTreeSet<String>,
+    /// The same for each other cycle through the harm. An entry has none.
+    pub alternatives: BTreeSet<BTreeSet<String>>,
     /// The class of an unhandled error, and the constraint behind it.
     pub error: Option<String>,
 }
@@ -40,7 +42,8 @@ impl Fingerprint {
         (&self.operations, self.verdict, &self.error)
             == (&other.operations, other.verdict, &other.error)
             && other.differences.is_subset(&self.differences)
-            && other.statements == self.statements
+            && (other.statements == self.statements
+                || other.alternatives.contains(&self.statements))
     }
 
     /// As the file has it. The name of a Redis key or of an outside call may contain a secret.
@@ -50,6 +53,7 @@ impl Fingerprint {
         Self {
             differences: mask(&self.differences),
             statements: mask(&self.statements),
+            alternatives: self.alternatives.iter().map(mask).collect(),
             ..self.clone()
         }
     }
@@ -106,7 +110,14 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
         let EntryTable { reason, operations, verdict, differences, statements, error } =
             table.into_inner();
         AcceptedEntry {
-            fingerprint: Fingerprint { operations, verdict, differences, statements, error },
+            fingerprint: Fingerprint {
+                operations,
+                verdict,
+                differences,
+                statements,
+                alternatives: BTreeSet::new(),
+                error,
+            },
             reason,
             line,
         }
@@ -142,7 +153,8 @@ fn extended(old: &str, findings: &[(Fingerprint, String)]) -> Result<String, Str
         format!("[{}]", items.iter().map(|item| string(item)).collect::<Vec<_>>().join(", "))
     };
     let mut text = format!("{}\n", old.trim_end_matches('\n'));
-    for (Fingerprint { operations, verdict, differences, statements, error }, title) in findings {
+    for (Fingerprint { operations, verdict, differences, statements, error, .. }, title) in findings
+    {
         text += &format!("\n# {}\n[[finding]]\nreason = \"\"\n", shorten(title, 300));
         text.extend(
             (!operations.is_empty()).then(|| format!("operations = {}\n", array(operations))),
@@ -171,6 +183,7 @@ mod tests {
             verdict: Verdict::Race,
             differences: set(differences),
             statements: set(statements),
+            alternatives: BTreeSet::new(),
             error: None,
         }
     }
@@ -194,7 +207,10 @@ mod tests {
         let entry = fingerprint(&["a.n", "b"], &["SELECT a", "UPDATE a"]);
         assert!(entry.covers(&fingerprint(&["a.n"], &["SELECT a", "UPDATE a"])));
         assert!(!entry.covers(&fingerprint(&["a.m", "a.n"], &["SELECT a", "UPDATE a"])));
-        assert!(!entry.covers(&fingerprint(&["a.n"], &["SELECT c", "UPDATE a"])));
+        let mut other = fingerprint(&["a.n"], &["SELECT c", "UPDATE a"]);
+        assert!(!entry.covers(&other));
+        other.alternatives.insert(entry.statements.clone());
+        assert!(entry.covers(&other));
     }
 
     #[test]

@@ -6,7 +6,10 @@ use crate::{
     app::{
         model::{
             history::History,
-            statement::sql_tokenizer::VALUE_MAX,
+            overlap::{Access, Overlap, overlap},
+            statement::{
+                footprint::AccessSet, parsed::Statement, sql_facts::Kind, sql_tokenizer::VALUE_MAX,
+            },
             table::{self, Change},
         },
         project::ignored_data::Ignored,
@@ -18,16 +21,18 @@ use crate::{
 const CELLS_MAX: usize = 500;
 const PAIRS_MAX: usize = 2_000;
 
-/// A table, a column that identifies a row or its parent, and its value.
-type KeyCell = (String, String, String);
+/// What a request has used of one table, or of Redis.
+#[derive(Default)]
+struct TableUse {
+    /// The primary keys of the written rows.
+    rows: AccessSet,
+    /// Each column that identifies a row or its parent, with its value.
+    written: AccessSet,
+    read: AccessSet,
+}
 
 #[derive(Default)]
-pub(super) struct RowUse {
-    /// Each written row, as its table and its key.
-    rows: BTreeSet<(String, String)>,
-    written: BTreeSet<KeyCell>,
-    read: BTreeSet<KeyCell>,
-}
+pub(super) struct RowUse(BTreeMap<String, TableUse>);
 
 impl RowUse {
     pub(super) fn of(run: &History, ignored: &Ignored) -> Self {
@@ -48,39 +53,32 @@ impl RowUse {
             };
             let key: Vec<String> =
                 cells().filter(|(column, _)| column.is_key).map(|(_, value)| value).collect();
-            used.rows.insert((name.clone(), key.join(",")));
-            let keys = cells().filter(|(column, _)| column.is_key || is_reference(&column.name));
-            used.written.extend(
-                keys.map(|(column, value)| (name.clone(), column.name.to_lowercase(), value)),
-            );
+            let TableUse { rows, written, .. } = used.0.entry(name.clone()).or_default();
+            rows.insert(&name, &[key.join(",")].into());
+            for (column, value) in
+                cells().filter(|(column, _)| column.is_key || is_reference(&column.name))
+            {
+                written.insert(&name, &[format!("{}={value}", column.name.to_lowercase())].into());
+            }
         }
         for step in run.steps.iter().take(CELLS_MAX) {
-            let statement = &step.statement;
-            for table in &statement.tables {
-                used.read.extend(
-                    statement
-                        .clauses
-                        .conditions()
-                        .map(|(column, value)| (table.clone(), column.clone(), value.clone())),
-                );
-            }
-            let key = |key: &[u8]| {
-                ("redis".to_owned(), String::new(), shorten(&String::from_utf8_lossy(key), 200))
-            };
-            used.read.extend(statement.commands.iter().map(|(_, name)| key(name)));
-            used.written.extend(
-                step.written_keys().filter(|_| step.has_effect()).map(|(_, name)| key(&name)),
+            let Statement { tables, clauses, footprint, kind, .. } = &step.statement;
+            let conditions = BTreeSet::from_iter(
+                clauses.conditions().map(|(column, value)| format!("{column}={value}")),
             );
+            for table in tables.iter().filter(|_| !conditions.is_empty()) {
+                used.0.entry(table.clone()).or_default().read.insert(table, &conditions);
+            }
+            if *kind == Kind::Redis {
+                let TableUse { read, written, .. } = used.0.entry("redis".to_owned()).or_default();
+                read.extend(&footprint.reads);
+                read.extend(&footprint.writes);
+                if step.has_effect() {
+                    written.extend(&footprint.writes);
+                }
+            }
         }
         used
-    }
-
-    fn tables(&self) -> BTreeSet<&String> {
-        self.rows
-            .iter()
-            .map(|(table, _)| table)
-            .chain(self.written.iter().map(|(table, ..)| table))
-            .collect()
     }
 }
 
@@ -88,21 +86,29 @@ impl RowUse {
 /// has the index of the earlier request first. The likeliest to race come first.
 pub(super) fn pairs(uses: &[&RowUse]) -> Vec<[usize; 2]> {
     let mut writers: BTreeMap<&String, f64> = BTreeMap::new();
-    uses.iter()
-        .flat_map(|used| used.tables())
-        .for_each(|table| *writers.entry(table).or_default() += 1.0);
-    // A table that nearly every request writes says little about a pair.
-    let weight = |tables: BTreeSet<&String>| {
-        tables.into_iter().map(|table| 1.0 / writers[table]).fold(0.0, f64::max)
-    };
+    for (table, used) in uses.iter().flat_map(|used| &used.0) {
+        *writers.entry(table).or_default() +=
+            f64::from(!used.rows.is_empty() || !used.written.is_empty());
+    }
     let mut pairs = Vec::new();
     for (later, second) in uses.iter().enumerate() {
         for (earlier, first) in uses[..later].iter().enumerate() {
-            let both =
-                weight(first.rows.intersection(&second.rows).map(|(table, _)| table).collect());
-            let [one, other] = [(first, second), (second, first)].map(|(writer, reader)| {
-                weight(writer.written.intersection(&reader.read).map(|(table, ..)| table).collect())
-            });
+            let mut weights = [0.0_f64; 3];
+            for (table, one) in &first.0 {
+                let Some(other) = second.0.get(table) else { continue };
+                let sets = [
+                    (&one.rows, &other.rows),
+                    (&other.read, &one.written),
+                    (&one.read, &other.written),
+                ];
+                for (weight, (used, written)) in weights.iter_mut().zip(sets) {
+                    if overlap(Access::Set(used), Access::Set(written)) >= Overlap::Possible {
+                        // A table that nearly every request writes says little about a pair.
+                        *weight = weight.max(1.0 / writers[table]);
+                    }
+                }
+            }
+            let [both, one, other] = weights;
             // Each depends on the other in any race, so a use in both directions counts most.
             pairs.push((
                 2.0 * both + 2.0 * one.min(other) + 0.25 * one.max(other),

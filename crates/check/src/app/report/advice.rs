@@ -6,8 +6,8 @@ use locklab_report::counted;
 
 use crate::app::{
     diagnosis::{
-        explanation::{Anomaly, Candidate, Explanation, FixResult, Trial},
-        graph::Dependency,
+        anomalies::Anomaly,
+        explanation::{Candidate, Explanation, FixResult, Trial},
         source_files::SourceLine,
     },
     judge::{
@@ -15,6 +15,7 @@ use crate::app::{
             record::Source,
             record_diff::{Cell, DiffKind, RecordDiff},
         },
+        graph::Dependency,
         gravity::{Gravity, Tier},
     },
     model::{
@@ -23,6 +24,7 @@ use crate::app::{
     },
     project::cast::Cast,
     report::{
+        advice_text,
         content::{DependencyContent, FindingContent, Fix, FixStatus},
         finding_title, masking,
         transcript::Transcript,
@@ -86,7 +88,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
         actors: transcript.actors(cast),
         conflict,
         schedule: transcript.schedule(),
-        anomaly: explanation.map(|it| it.anomaly),
+        anomaly: diagnosis.anomaly,
         cause: explanation.map(|it| it.cause.clone()),
         fix: explanation.map(|explanation| fix(finding, explanation, cast)),
         ignore: Some(ignore).filter(|it| !it.is_empty() && can_ignore),
@@ -94,7 +96,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
         only: cast.project.recording.as_ref().map(|_| Vec::from_iter(cast.routes()).join(",")),
         schedule_number: finding.schedule_number,
         source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
-        guide: guide(harm.verdict, explanation.map(|it| it.anomaly), is_exclusive),
+        guide: guide(harm.verdict, diagnosis.anomaly, is_exclusive),
         is_fix_pending: finding.follow_up.fix == FixResult::Pending,
     }
 }
@@ -114,7 +116,7 @@ pub(super) fn is_notable(finding: &Finding) -> bool {
 }
 
 fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
-    let advice = &explanation.advice;
+    let advice = advice_text::of(&explanation.advice, cast.project.db);
     let FixResult::Tried(candidate, trial) = &finding.follow_up.fix else {
         let is_abandoned = finding.follow_up.fix == FixResult::Abandoned;
         let note =

@@ -5,8 +5,11 @@ use serde::Serialize;
 
 use crate::{
     app::{
-        diagnosis::{explanation::Anomaly, graph::DependencyKind, source_files::SourceLine},
-        judge::{comparison::record_diff::RecordDiff, gap::Gap, gravity::Tier, tolerances::Excuse},
+        diagnosis::{anomalies::Anomaly, source_files::SourceLine},
+        judge::{
+            comparison::record_diff::RecordDiff, gap::Gap, graph::DependencyKind, gravity::Tier,
+            tolerances::Excuse,
+        },
         model::{
             step::StepIndex,
             verdict::{Severity, Verdict},

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::app::{
     diagnosis::{
-        anomaly::{self, Diagnosis},
+        analysis::{self, Diagnosis},
         explanation::FixResult,
         fingerprint,
         source_files::SourceLine,
@@ -88,9 +88,16 @@ impl Known for Vec<Finding> {
             return true;
         }
         !accepted.is_empty() && {
-            let fingerprint =
-                fingerprint::of(harm, run, &anomaly::diagnose(harm, run, baseline), &baseline.cast);
-            accepted.iter().any(|finding| finding.fingerprint.covers(&fingerprint))
+            let fingerprint = fingerprint::of(
+                harm,
+                run,
+                &analysis::diagnose(harm, run, baseline),
+                &baseline.cast,
+            );
+            let has_entry = |it: &Fingerprint| baseline.cast.project.accepted_entry(it).is_some();
+            let mut known = accepted.iter().map(|finding| &finding.fingerprint);
+            known
+                .any(|own| own.covers(&fingerprint) && (has_entry(&fingerprint) || !has_entry(own)))
         }
     }
 }

@@ -8,7 +8,7 @@ use std::{
 use serde::{Deserialize, Serialize};
 
 use crate::app::{
-    diagnosis::{anomaly, fingerprint},
+    diagnosis::{analysis, fingerprint},
     judge::{
         baseline::Baseline,
         blind_spot,
@@ -175,7 +175,7 @@ impl<'a> PairResult<'a> {
 
     fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
         let cast = &self.baseline.cast;
-        let diagnosis = anomaly::diagnose(&harm, &run, &self.baseline);
+        let diagnosis = analysis::diagnose(&harm, &run, &self.baseline);
         let fingerprint = fingerprint::of(&harm, &run, &diagnosis, cast);
         let severity = match cast.project.severity(harm.verdict) {
             Severity::Note => Severity::Note,

@@ -7,7 +7,7 @@ use tokio::time::{self, Duration};
 
 use crate::{
     app::{
-        diagnosis::{anomaly, explanation::Anomaly},
+        diagnosis::{analysis, anomalies::Anomaly},
         judge::{
             baseline::Baseline,
             evidence::Examination,
@@ -123,9 +123,7 @@ pub(super) async fn investigate(
 fn is_lost_insert(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {
     harm.verdict == Verdict::Error
         && run.conflicts().contains(&Conflict::Constraint)
-        && anomaly::diagnose(harm, run, baseline)
-            .explanation
-            .is_some_and(|explanation| explanation.anomaly == Anomaly::MissingRow)
+        && analysis::diagnose(harm, run, baseline).anomaly == Some(Anomaly::MissingRow)
 }
 
 /// Runs each operation that failed alone, with the delays that the pauses have caused it.

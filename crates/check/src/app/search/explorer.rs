@@ -12,6 +12,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::app::model::{
     coverage::{Budget, Coverage, PAUSES_MAX, Shard},
     ids::{Position, Role},
+    overlap::{Access, Overlap, conflict, overlap},
     plan::{Pause, Plan, TracedStep},
     statement::footprint::Footprint,
 };
@@ -231,7 +232,7 @@ impl Explorer {
             let rank = histories[step.position.0].advance(&step.footprint, rivals);
             let own_turn = Some((step.position, step.pauses_before));
             has_conflicted &= std::mem::replace(&mut turn, own_turn) == own_turn;
-            if !step.footprint.conflicts_with(rivals) {
+            if !conflict(&step.footprint, rivals) {
                 continue;
             }
             // Of two actors, one that pauses before its first conflict only returns the turn.
@@ -275,7 +276,9 @@ impl ReadHistory {
         let is_write = step.is_unknown || !step.writes.is_empty();
         let rank = if !is_write || !self.has_read {
             Rank::Other
-        } else if step.writes.shares_key(&self.contended.reads) {
+        } else if overlap(Access::Set(&self.contended.reads), Access::Set(&step.writes))
+            >= Overlap::Possible
+        {
             Rank::ReadModifyWrite
         } else if self.is_deciding {
             Rank::CheckThenAct
@@ -283,12 +286,13 @@ impl ReadHistory {
             Rank::WriteAfterRead
         };
         self.is_deciding &= !is_write;
-        if step.is_unknown || step.reads.shares_key(&rivals.writes) {
+        let contention = overlap(Access::Set(&step.reads), Access::Set(&rivals.writes));
+        if step.is_unknown || contention >= Overlap::Possible {
             self.contended.extend(step);
             self.is_deciding = true;
         }
         self.has_read |= step.is_unknown
-            || step.reads.shares_resource(&rivals.writes)
+            || contention != Overlap::None
             || rivals.is_unknown && !step.reads.is_empty();
         rank
     }

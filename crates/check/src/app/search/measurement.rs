@@ -9,6 +9,7 @@ use crate::{
         judge::{baseline::Baseline, success},
         model::{
             ids::Role,
+            overlap,
             statement::{footprint::Footprint, parsed::Label},
         },
         project::cast::Cast,
@@ -64,7 +65,7 @@ pub(super) async fn measure<'a>(
         }
     } else if let [Some((first, first_calibration)), Some((second, second_calibration))] = own {
         if context.project.invariants.is_empty()
-            && !footprint(first).conflicts_with(&footprint(second))
+            && !overlap::conflict(&footprint(first), &footprint(second))
         {
             result.independent.push(cast.clone());
             return Ok(None);

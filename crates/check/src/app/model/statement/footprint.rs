@@ -27,18 +27,12 @@ impl AccessSet {
         other.0.iter().for_each(|(resource, keys)| self.insert(resource, keys));
     }
 
-    pub(crate) fn shares_resource(&self, other: &Self) -> bool {
-        self.0.keys().any(|resource| other.0.contains_key(resource))
-    }
-
-    /// Whether both may use the same key. That is a guess, because two conditions can select one row.
-    pub(crate) fn shares_key(&self, other: &Self) -> bool {
-        self.0.iter().any(|(resource, own)| {
-            let overlaps = |keys: &BTreeSet<String>| {
-                own.is_empty() || keys.is_empty() || !own.is_disjoint(keys)
-            };
-            other.0.get(resource).is_some_and(overlaps)
-        })
+    /// The keys of both, for each resource that both have.
+    pub(crate) fn shared_resources<'a>(
+        &'a self,
+        other: &'a Self,
+    ) -> impl Iterator<Item = (&'a BTreeSet<String>, &'a BTreeSet<String>)> {
+        self.0.iter().filter_map(|(resource, own)| Some((own, other.0.get(resource)?)))
     }
 }
 
@@ -56,14 +50,5 @@ impl Footprint {
         self.reads.extend(&other.reads);
         self.writes.extend(&other.writes);
         self.is_unknown |= other.is_unknown;
-    }
-
-    /// Whether swapping the two can change a result. Keys are ignored, because they are a guess.
-    pub(crate) fn conflicts_with(&self, other: &Self) -> bool {
-        self.is_unknown
-            || other.is_unknown
-            || self.writes.shares_resource(&other.writes)
-            || self.writes.shares_resource(&other.reads)
-            || self.reads.shares_resource(&other.writes)
     }
 }

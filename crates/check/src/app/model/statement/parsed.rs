@@ -503,25 +503,6 @@ mod tests {
     }
 
     #[test]
-    fn what_is_unknown_conflicts_with_everything() {
-        let other = statement("DELETE FROM products WHERE id = 1").footprint;
-        for (text, conflicts) in [
-            ("SELECT * FROM users", false),
-            ("INSERT INTO users VALUES (1)", false),
-            ("SELECT * FROM products WHERE id = 2", true),
-            ("INSERT INTO orders VALUES (1)", true),
-            ("DELETE FROM users", true),
-            ("INSERT INTO bookings VALUES (1)", true),
-            ("SELECT * FROM offers", true),
-            ("SELECT last_value FROM a_sequence", true),
-            ("SELECT pg_advisory_lock(1) FROM users", true),
-            ("LOCK users", true),
-        ] {
-            assert_eq!(statement(text).footprint.conflicts_with(&other), conflicts, "{text}");
-        }
-    }
-
-    #[test]
     fn the_first_step_of_a_batch_keeps_its_label() {
         let whole = statement("BEGIN; DELETE FROM users; DELETE FROM users");
         let label = whole.label();

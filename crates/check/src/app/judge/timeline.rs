@@ -13,9 +13,9 @@ use crate::app::{
 };
 
 /// The place of a step in a [`Timeline`].
-pub(super) type Time = usize;
+pub(crate) type Time = usize;
 
-pub(super) struct Timeline<'a> {
+pub(crate) struct Timeline<'a> {
     pub run: &'a Run,
     /// Without the polls that found nothing.
     pub order: Vec<StepIndex>,
@@ -32,7 +32,7 @@ impl Index<StepIndex> for Timeline<'_> {
 }
 
 impl<'a> Timeline<'a> {
-    pub(super) fn new(run: &'a Run) -> Self {
+    pub(crate) fn new(run: &'a Run) -> Self {
         let order: Vec<StepIndex> = run
             .answered()
             .filter(|it| !run.steps[*it].is_poll || !run.steps[*it].reply.is_empty())
@@ -42,52 +42,52 @@ impl<'a> Timeline<'a> {
         Self { run, order, times }
     }
 
-    pub(super) fn time(&self, step: StepIndex) -> Time {
+    pub(crate) fn time(&self, step: StepIndex) -> Time {
         self.times[step.0]
     }
 
-    pub(super) fn all(&self) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
+    pub(crate) fn all(&self) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.order.iter().copied()
     }
 
-    pub(super) fn of(&self, slot: Slot) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
+    pub(crate) fn of(&self, slot: Slot) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.all().filter(move |it| self[*it].slot == slot)
     }
 
     /// The earlier steps of the same actor.
-    pub(super) fn before(
+    pub(crate) fn before(
         &self,
         step: StepIndex,
     ) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.of(self[step].slot).filter(move |it| self.time(*it) < self.time(step))
     }
 
-    pub(super) fn after(
+    pub(crate) fn after(
         &self,
         step: StepIndex,
     ) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.of(self[step].slot).filter(move |it| self.time(*it) > self.time(step))
     }
 
-    pub(super) fn of_others(
+    pub(crate) fn of_others(
         &self,
         step: StepIndex,
     ) -> impl DoubleEndedIterator<Item = StepIndex> + Clone {
         self.all().filter(move |it| self[*it].slot != self[step].slot)
     }
 
-    pub(super) fn share_transaction(&self, one: StepIndex, other: StepIndex) -> bool {
+    pub(crate) fn share_transaction(&self, one: StepIndex, other: StepIndex) -> bool {
         self[one].transaction.is_some() && self[one].transaction == self[other].transaction
     }
 
     /// The step that ends the transaction of this one.
-    pub(super) fn end_of(&self, step: StepIndex) -> Option<StepIndex> {
+    pub(crate) fn end_of(&self, step: StepIndex) -> Option<StepIndex> {
         self.after(step)
             .find(|it| self.share_transaction(step, *it) && self[*it].statement.ends_transaction())
     }
 
     /// When other actors could see its effect. `None` if it was rolled back.
-    pub(super) fn visible_at(&self, step: StepIndex) -> Option<Time> {
+    pub(crate) fn visible_at(&self, step: StepIndex) -> Option<Time> {
         if self[step].transaction.is_none() {
             return Some(self.time(step));
         }
@@ -97,47 +97,47 @@ impl<'a> Timeline<'a> {
     }
 
     /// Whether it changed something for good.
-    pub(super) fn is_lasting(&self, step: StepIndex) -> bool {
+    pub(crate) fn is_lasting(&self, step: StepIndex) -> bool {
         self[step].has_effect() && self.visible_at(step).is_some()
     }
 
     /// Whether it changed rows or the outside world for good.
-    pub(super) fn is_lasting_work(&self, step: StepIndex) -> bool {
+    pub(crate) fn is_lasting_work(&self, step: StepIndex) -> bool {
         self.is_lasting(step) && self[step].statement.kind != Kind::Redis
     }
 
     /// How often its actor had sent the same statement before.
-    pub(super) fn occurrence(&self, step: StepIndex) -> usize {
+    pub(crate) fn occurrence(&self, step: StepIndex) -> usize {
         let label = self[step].statement.label();
         self.before(step).filter(|earlier| self[*earlier].statement.label() == label).count()
     }
 
     /// The same statement, as another actor sent it.
-    pub(super) fn twin(&self, step: StepIndex) -> Option<StepIndex> {
+    pub(crate) fn twin(&self, step: StepIndex) -> Option<StepIndex> {
         let label = self[step].statement.label();
         self.of_others(step)
             .filter(|other| self[*other].statement.label() == label)
             .nth(self.occurrence(step))
     }
 
-    pub(super) fn has_waited(&self, step: StepIndex) -> bool {
+    pub(crate) fn has_waited(&self, step: StepIndex) -> bool {
         self.run.events.contains(&Event::Waited(step))
     }
 
     /// Whether the step's actor is an operation that failed.
-    pub(super) fn has_failed(&self, step: StepIndex) -> bool {
+    pub(crate) fn has_failed(&self, step: StepIndex) -> bool {
         self[step].slot.is_operation() && !self.run.outcome.succeeded.contains(&self[step].role())
     }
 
     /// The step before which the first pause came.
-    pub(super) fn paused(&self) -> Option<StepIndex> {
+    pub(crate) fn paused(&self) -> Option<StepIndex> {
         self.run.events.iter().find_map(|event| match *event {
             Event::Paused(index) => Some(index),
             _ => None,
         })
     }
 
-    pub(super) fn actor(&self, step: StepIndex) -> Slot {
+    pub(crate) fn actor(&self, step: StepIndex) -> Slot {
         self[step].slot
     }
 }

@@ -1,16 +1,16 @@
-//! The tables, columns, keys and calls in which a finding has done harm, and the steps that wrote them.
+//! The run that is to be explained, and which of its steps have done the harm.
 
 use std::collections::BTreeSet;
 
 use crate::app::{
-    diagnosis::timeline::Timeline,
     judge::{
         comparison::{
             record::Source,
             record_diff::{DiffKind, RecordDiff},
         },
-        gravity,
+        graph::Graph,
         harm::Harm,
+        timeline::Timeline,
     },
     model::{
         statement::sql_facts::Verb,
@@ -19,46 +19,34 @@ use crate::app::{
     },
 };
 
-pub(super) struct Harmed {
-    differences: Vec<RecordDiff>,
+#[derive(Clone, Copy)]
+pub(super) struct FailedRun<'a> {
+    pub harm: &'a Harm,
+    pub timeline: &'a Timeline<'a>,
+    pub graph: &'a Graph<'a>,
     /// The tables at which a statement failed with a conflict, as words of a statement.
-    failed: BTreeSet<String>,
+    pub conflict_tables: &'a BTreeSet<String>,
 }
 
-impl Harmed {
-    pub(super) fn new(harm: &Harm, timeline: &Timeline<'_>) -> Self {
-        let failed = timeline.all().filter(|step| timeline[*step].reply.conflict().is_some());
-        Self {
-            differences: harm.differences.clone(),
-            failed: failed.filter_map(|step| timeline[step].statement.target.clone()).collect(),
-        }
-    }
-
-    pub(super) fn has_table(&self, table: &String) -> bool {
-        self.failed.contains(table)
-            || self.differences.iter().any(|difference| {
-                difference.source == Source::Table && table::word(&difference.name) == *table
-            })
+impl FailedRun<'_> {
+    pub(super) fn harms_table(&self, table: &String) -> bool {
+        let is_in_it =
+            |diff: &RecordDiff| diff.source == Source::Table && table::word(&diff.name) == *table;
+        self.conflict_tables.contains(table) || self.harm.differences.iter().any(is_in_it)
     }
 
     /// Whether the rows and the calls are right, and no statement has failed.
-    pub(super) fn is_empty(&self) -> bool {
-        self.failed.is_empty()
-            && self
-                .differences
-                .iter()
-                .all(|difference| matches!(difference.source, Source::Reply | Source::Redis))
+    pub(super) fn has_right_data(&self) -> bool {
+        let mut sources = self.harm.differences.iter().map(|diff| diff.source);
+        self.conflict_tables.is_empty()
+            && sources.all(|it| matches!(it, Source::Reply | Source::Redis))
     }
 
-    /// Whether all of it is in logs or sessions.
-    pub(super) fn is_bookkeeping(&self) -> bool {
-        let names = self.differences.iter().map(|difference| &difference.name);
-        names.chain(&self.failed).all(|name| gravity::is_log(name))
-    }
-
-    pub(super) fn is_written_by(&self, step: &Step) -> bool {
-        step.statement.target.as_ref().is_some_and(|table| self.failed.contains(table))
-            || self.differences.iter().any(|difference| writes(step, difference))
+    /// Whether a step writes what differs, or a table at which a statement failed.
+    pub(super) fn is_harmful(&self, step: StepIndex) -> bool {
+        let step = &self.timeline[step];
+        step.statement.target.as_ref().is_some_and(|table| self.conflict_tables.contains(table))
+            || self.harm.differences.iter().any(|difference| writes(step, difference))
     }
 }
 

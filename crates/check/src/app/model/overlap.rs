@@ -1,13 +1,15 @@
-//! Whether two steps use the same row or key, as far as their statements and replies tell.
+//! Whether two accesses use the same rows or keys. The search, the selection of recorded pairs and
+//! the dependency graph all ask [`overlap`].
 
 use std::collections::BTreeSet;
 
 use crate::{
     app::model::{
         statement::{
+            footprint::{AccessSet, Footprint},
             parsed::Statement,
             reply::{Conflict, Reply},
-            sql_facts::{Interior, Kind},
+            sql_facts::Kind,
         },
         step::Step,
     },
@@ -15,65 +17,84 @@ use crate::{
 };
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Overlap {
+pub(crate) enum Overlap {
     None,
-    /// They use one table, and nothing recorded says which rows.
+    /// Nothing points to a common row, but nothing rules one out: two conditions can select one
+    /// row, and a trigger can write any table.
+    Unlikely,
+    /// They use one table, perhaps with a common value.
     Possible,
     Certain,
 }
 
-/// Whether the database checks something for this step that its text does not show.
-pub(super) fn has_hidden_check(step: &Step) -> bool {
-    let statement = &step.statement;
-    matches!(statement.interior, Interior::HiddenCheck | Interior::CheckedWrite)
-        || statement.is_deferred_triggers()
+#[derive(Clone, Copy)]
+pub(crate) enum Access<'a> {
+    /// What a step selects or checks.
+    Read(&'a Step),
+    Write(&'a Step),
+    /// What many steps read, or what they write. It has no columns and no replies.
+    Set(&'a AccessSet),
 }
 
-/// Whether a step only reads, perhaps with a lock.
-pub(super) fn is_read(step: &Step) -> bool {
-    let statement = &step.statement;
-    match statement.kind {
-        Kind::Read => true,
-        Kind::Write => statement.is_locking() && !statement.tables.is_empty(),
-        Kind::Redis => !statement.may_change(),
-        _ => false,
+/// Whether `write` changes what `other` has used.
+pub(crate) fn overlap(other: Access<'_>, write: Access<'_>) -> Overlap {
+    match (other, write) {
+        (Access::Read(reader), Access::Write(write)) => of_read(reader, write),
+        (Access::Write(earlier), Access::Write(later)) => of_writes(earlier, later),
+        _ => of_sets(other.set(), write.set()),
     }
 }
 
-/// Whether the database or Redis turned a write down. Its sender learns from that as from a read.
-pub(super) fn is_turned_down(step: &Step) -> bool {
-    step.is_void_write()
-        || step.reply.conflict() == Some(Conflict::Constraint)
-        || step.statement.is_redis_claim() && step.reply.is_empty()
+impl<'a> Access<'a> {
+    fn set(self) -> &'a AccessSet {
+        match self {
+            Self::Read(step) => &step.statement.footprint.reads,
+            Self::Write(step) => &step.statement.footprint.writes,
+            Self::Set(set) => set,
+        }
+    }
+}
+
+fn of_sets(one: &AccessSet, other: &AccessSet) -> Overlap {
+    let mut overlap = Overlap::None;
+    for (own, keys) in one.shared_resources(other) {
+        if own.is_empty() || keys.is_empty() || !own.is_disjoint(keys) {
+            return Overlap::Possible;
+        }
+        overlap = Overlap::Unlikely;
+    }
+    overlap
 }
 
 /// Whether `write` changes what `reader` selects or checks.
-pub(super) fn of_read(reader: &Step, write: &Step) -> Overlap {
+fn of_read(reader: &Step, write: &Step) -> Overlap {
     let [own, rival] = [reader, write].map(|step| &step.statement);
     if own.kind == Kind::Redis || rival.kind == Kind::Redis {
         return of_keys(reader, write);
     }
-    if own.is_copy && own.target == rival.target && !is_turned_down(reader) {
+    if own.is_copy && own.target == rival.target && !reader.is_turned_down() {
         return Overlap::None;
     }
-    if has_hidden_check(reader) && own.label() == rival.label() {
+    if reader.has_hidden_check() && own.label() == rival.label() {
         return Overlap::Certain;
     }
     if !rival.target.as_ref().is_some_and(|table| own.tables.contains(table)) {
         let is_key_check = reader.reply.conflict() == Some(Conflict::Constraint)
-            && own.footprint.reads.shares_resource(&rival.footprint.writes);
+            && of_sets(&own.footprint.reads, &rival.footprint.writes) != Overlap::None;
         let is_opaque = own.footprint.is_unknown
-            && (own.tables.is_empty() || has_hidden_check(reader))
+            && (own.tables.is_empty() || reader.has_hidden_check())
             || rival.target.is_none();
         return if is_key_check || is_opaque && rival.kind == Kind::Write {
             Overlap::Possible
+        } else if own.footprint.is_unknown || rival.footprint.is_unknown {
+            Overlap::Unlikely
         } else {
             Overlap::None
         };
     }
     let assignments = &rival.clauses.assignments;
     let is_update = !rival.is_insert() && !assignments.is_empty();
-    if is_read(reader) && is_update && !assignments.iter().any(|it| own.facts.may_read(&it.column))
+    if reader.is_read() && is_update && !assignments.iter().any(|it| own.facts.may_read(&it.column))
     {
         return Overlap::None;
     }
@@ -86,7 +107,7 @@ pub(super) fn of_read(reader: &Step, write: &Step) -> Overlap {
 }
 
 /// Whether `later` changes a value that `earlier` has written.
-pub(super) fn of_writes(earlier: &Step, later: &Step) -> Overlap {
+fn of_writes(earlier: &Step, later: &Step) -> Overlap {
     let [one, other] = [earlier, later].map(|step| &step.statement);
     if one.kind != other.kind {
         return Overlap::None;
@@ -128,7 +149,13 @@ fn of_keys(one: &Step, other: &Step) -> Overlap {
     let keys = |step: &Step| -> BTreeSet<KeyId> {
         step.statement.commands.iter().map(|(_, key)| (step.database, key.clone())).collect()
     };
-    if keys(one).is_disjoint(&keys(other)) { Overlap::None } else { Overlap::Certain }
+    let lists_keys =
+        one.statement.commands.iter().any(|(name, _)| name == "KEYS" || name == "SCAN");
+    match keys(other) {
+        written if !written.is_disjoint(&keys(one)) => Overlap::Certain,
+        written if lists_keys && !written.is_empty() => Overlap::Possible,
+        _ => Overlap::None,
+    }
 }
 
 /// Whether the `WHERE` of `selector` covers the row that `write` changes in the same table.
@@ -176,4 +203,54 @@ fn returns(step: &Step, column: &str, value: &str) -> bool {
         .iter()
         .zip(first)
         .any(|(name, own)| name.eq_ignore_ascii_case(column) && own.trim_matches('\'') == value)
+}
+
+/// Whether swapping the two can change a result, however unlikely that is.
+pub(crate) fn conflict(one: &Footprint, other: &Footprint) -> bool {
+    let sets =
+        [(&one.writes, &other.writes), (&one.reads, &other.writes), (&other.reads, &one.writes)];
+    one.is_unknown
+        || other.is_unknown
+        || sets.iter().any(|(used, written)| {
+            overlap(Access::Set(used), Access::Set(written)) != Overlap::None
+        })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::model::statement::{catalog::Catalog, dialect::Dialect};
+
+    fn statement(text: &str) -> Statement {
+        let names = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
+        let catalog = Catalog {
+            tables: names(&["products", "bookings", "users", "orders"]),
+            indirect: names(&["buy", "offers"]),
+            routines: names(&["buy"]),
+            triggered: names(&["bookings"]),
+            cascading: names(&["users"]),
+            neighbours: [("orders".to_owned(), names(&["products"]))].into(),
+            ..Catalog::default()
+        };
+        Statement::sql(&[(text.to_owned(), Vec::new())], Dialect::Postgres, &catalog)
+    }
+
+    #[test]
+    fn what_is_unknown_conflicts_with_everything() {
+        let other = statement("DELETE FROM products WHERE id = 1").footprint;
+        for (text, conflicts) in [
+            ("SELECT * FROM users", false),
+            ("INSERT INTO users VALUES (1)", false),
+            ("SELECT * FROM products WHERE id = 2", true),
+            ("INSERT INTO orders VALUES (1)", true),
+            ("DELETE FROM users", true),
+            ("INSERT INTO bookings VALUES (1)", true),
+            ("SELECT * FROM offers", true),
+            ("SELECT last_value FROM a_sequence", true),
+            ("SELECT pg_advisory_lock(1) FROM users", true),
+            ("LOCK users", true),
+        ] {
+            assert_eq!(conflict(&statement(text).footprint, &other), conflicts, "{text}");
+        }
+    }
 }

@@ -1,0 +1,161 @@
+//! The table of anomalies. An anomaly names how a run went wrong, and never changes its verdict.
+
+use serde::Serialize;
+
+use self::Detector::{InCycle, InDeadlock, InRun, OfStaleRead, OfStaleWrite};
+use crate::app::{
+    diagnosis::{
+        cycle,
+        deadlock::{self, Waits},
+        explanation::Explanation,
+        failed_run::FailedRun,
+        failures, locks,
+        ranking::Cycle,
+        stale_read::{self, StaleRead},
+    },
+    judge::timeline::Timeline,
+    model::verdict::Verdict,
+};
+
+/// The reference prints these comments.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, strum::Display, strum::VariantArray)]
+#[serde(rename_all = "kebab-case")]
+#[cfg_attr(test, derive(strum::EnumMessage))]
+pub(crate) enum Anomaly {
+    /// An operation read a value, and later overwrote the other one's change to it.
+    #[strum(to_string = "Lost update")]
+    LostUpdate,
+    /// An operation acted on a value that the other one changed in the meantime.
+    #[strum(to_string = "Check-then-act")]
+    CheckThenAct,
+    /// Each operation's check missed the other one's write, and they wrote different rows.
+    #[strum(to_string = "Write skew")]
+    WriteSkew,
+    /// An operation acted on the absence of a row that the other one inserted.
+    #[strum(to_string = "Check of a missing row")]
+    MissingRow,
+    /// An operation took the lock, but used a value from before it.
+    #[strum(to_string = "Read before the lock")]
+    ReadBeforeLock,
+    /// The lock ended before the write was committed.
+    #[strum(to_string = "Lock released too early")]
+    EarlyRelease,
+    /// A Redis lock expired while its holder was paused.
+    #[strum(to_string = "Expired lock")]
+    ExpiredLock,
+    /// A guarded write or a try-lock was turned down, and the code went on.
+    #[strum(to_string = "Unchecked result")]
+    UncheckedResult,
+    /// An operation read its own write back with a second statement, and got the other one's.
+    #[strum(to_string = "Read-back")]
+    ReadBack,
+    /// A job ran before the write that it needs was committed.
+    #[strum(to_string = "Job before the commit")]
+    JobBeforeCommit,
+    /// An older value was cached after a newer one.
+    #[strum(to_string = "Stale cache")]
+    StaleCache,
+    /// A deadlock: the two take the same locks in opposite orders.
+    #[strum(to_string = "Lock order")]
+    LockOrder,
+    /// A deadlock in MySQL: both lock a row that does not exist, and then insert it.
+    #[strum(to_string = "Gap lock")]
+    GapLock,
+    /// A deadlock: both hold a shared lock on a row, and then want to write it.
+    #[strum(to_string = "Lock upgrade")]
+    LockUpgrade,
+    /// The database aborted a transaction to prevent a race, and the code did not retry it.
+    #[strum(to_string = "Missing retry")]
+    MissingRetry,
+    /// An operation failed after some of its writes were committed.
+    #[strum(to_string = "Partial commit")]
+    PartialCommit,
+    /// A retry did the work again.
+    #[strum(to_string = "Unrecognized repeat")]
+    UnrecognizedRepeat,
+    /// A write failed, and the operation reported success.
+    #[strum(to_string = "Swallowed error")]
+    SwallowedError,
+    /// A read came after the other one's commit, but saw its transaction's earlier snapshot.
+    #[strum(to_string = "Old snapshot")]
+    OldSnapshot,
+    /// An operation saw one of the other one's writes, and missed another.
+    #[strum(to_string = "Read skew")]
+    ReadSkew,
+    /// Each operation came first at one of two writes.
+    #[strum(to_string = "Interleaved writes")]
+    InterleavedWrites,
+    /// The code noticed the conflict, and left a trace of it, such as a log row.
+    #[strum(to_string = "Handled conflict")]
+    HandledConflict,
+}
+
+/// A function that recognizes an anomaly, by what it needs.
+enum Detector {
+    /// A run with one of these verdicts.
+    InRun(&'static [Verdict], fn(FailedRun<'_>) -> Option<Explanation>),
+    InDeadlock(fn(&Timeline<'_>, Waits) -> Option<Explanation>),
+    InCycle(fn(FailedRun<'_>, Cycle) -> Option<Explanation>),
+    /// A cycle that begins with a read that has missed a write.
+    OfStaleRead(fn(StaleRead<'_>) -> Option<Explanation>),
+    /// Such a read, after which the same actor wrote.
+    OfStaleWrite(fn(StaleRead<'_>) -> Option<Explanation>),
+}
+
+const RETRIES: &[Verdict] = &[Verdict::Retry, Verdict::Repeat];
+const LOSSES: &[Verdict] = &[Verdict::LostEvent, Verdict::PartialLoss];
+
+/// The first row that matches explains a finding, so a specific one comes before a general one.
+const ANOMALIES: &[(Anomaly, Detector)] = &[
+    (Anomaly::UnrecognizedRepeat, InRun(RETRIES, failures::unrecognized_repeat)),
+    (Anomaly::PartialCommit, InRun(RETRIES, failures::interrupted_attempt)),
+    (Anomaly::SwallowedError, InRun(LOSSES, failures::swallowed_error)),
+    (Anomaly::PartialCommit, InRun(&[Verdict::Leftover], failures::partial_commit)),
+    (Anomaly::MissingRetry, InRun(&[Verdict::Error], deadlock::missing_retry)),
+    (Anomaly::CheckThenAct, InRun(&[Verdict::Error], failures::duplicate_object)),
+    (Anomaly::ExpiredLock, InRun(&[Verdict::LeaseExpired], locks::expired)),
+    (Anomaly::GapLock, InDeadlock(deadlock::gap_lock)),
+    (Anomaly::LockUpgrade, InDeadlock(deadlock::lock_upgrade)),
+    (Anomaly::LockOrder, InDeadlock(deadlock::lock_order)),
+    (Anomaly::StaleCache, InCycle(cycle::stale_cache)),
+    (Anomaly::UncheckedResult, InCycle(locks::ignored_refusal)),
+    (Anomaly::JobBeforeCommit, InCycle(cycle::job_before_commit)),
+    (Anomaly::HandledConflict, InCycle(cycle::handled_conflict)),
+    (Anomaly::UncheckedResult, InCycle(cycle::unchecked_write)),
+    (Anomaly::ReadBack, InCycle(cycle::read_back)),
+    (Anomaly::InterleavedWrites, InCycle(cycle::interleaved_writes)),
+    (Anomaly::EarlyRelease, OfStaleRead(locks::outside_transaction)),
+    (Anomaly::EarlyRelease, OfStaleRead(locks::ended_with_transaction)),
+    (Anomaly::EarlyRelease, OfStaleRead(locks::released_before_commit)),
+    (Anomaly::OldSnapshot, OfStaleRead(locks::snapshot_before_lock)),
+    (Anomaly::ReadBeforeLock, OfStaleRead(locks::read_before_lock)),
+    (Anomaly::WriteSkew, OfStaleRead(stale_read::check_inside_write)),
+    (Anomaly::WriteSkew, OfStaleRead(stale_read::delete_missed_insert)),
+    (Anomaly::WriteSkew, OfStaleRead(stale_read::insert_during_wait)),
+    (Anomaly::OldSnapshot, OfStaleRead(stale_read::old_snapshot)),
+    (Anomaly::ReadSkew, OfStaleRead(stale_read::read_skew)),
+    (Anomaly::CheckThenAct, OfStaleWrite(stale_read::stale_key)),
+    (Anomaly::LostUpdate, OfStaleWrite(stale_read::overwriting_upsert)),
+    (Anomaly::LostUpdate, OfStaleWrite(stale_read::stale_total)),
+    (Anomaly::MissingRow, OfStaleWrite(stale_read::missing_row)),
+    (Anomaly::WriteSkew, OfStaleWrite(stale_read::write_skew)),
+    (Anomaly::LostUpdate, OfStaleWrite(stale_read::lost_update)),
+    (Anomaly::CheckThenAct, OfStaleWrite(stale_read::check_then_act)),
+];
+
+pub(super) fn detect(run: FailedRun<'_>, cycle: Option<Cycle>) -> Option<(Anomaly, Explanation)> {
+    let stale = cycle.and_then(|cycle| StaleRead::of(run, cycle));
+    let waits = deadlock::waits(run.timeline).filter(|_| run.harm.verdict == Verdict::Deadlock);
+    let explain = |detector: &Detector| match detector {
+        InRun(verdicts, _) if !verdicts.contains(&run.harm.verdict) => None,
+        InRun(_, detect) => detect(run),
+        InDeadlock(detect) => waits.iter().flatten().find_map(|waits| detect(run.timeline, *waits)),
+        InCycle(detect) => detect(run, cycle?),
+        OfStaleWrite(_) if stale?.write == stale?.read => None,
+        OfStaleRead(detect) | OfStaleWrite(detect) => {
+            let stale = stale?;
+            Some(stale.complete(locks::note_different_keys(stale, detect(stale)?)))
+        }
+    };
+    ANOMALIES.iter().find_map(|(anomaly, detector)| Some((*anomaly, explain(detector)?)))
+}

@@ -1,0 +1,128 @@
+//! Detects the anomalies of an operation that failed midway, or that ran twice.
+
+use crate::app::{
+    diagnosis::{
+        explanation::{Advice, Explanation},
+        failed_run::FailedRun,
+    },
+    judge::comparison::{record::Source, record_diff::DiffKind},
+    model::{
+        ids::{Role, Slot},
+        statement::{
+            parsed::Statement,
+            sql_facts::{Kind, Verb},
+        },
+        step::{StepIndex, Tampering},
+        table,
+    },
+};
+
+/// The most steps of each attempt that are shown.
+const SHOWN_MAX: usize = 3;
+
+/// Both actors create one object of the schema, which has no rows that a dependency could be about.
+pub(super) fn duplicate_object(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
+    let failed = timeline.all().find(|step| {
+        timeline[*step].statement.facts.verb == Verb::Create && timeline[*step].reply.is_error()
+    })?;
+    let first = timeline.twin(failed).filter(|twin| !timeline[*twin].reply.is_error())?;
+    let cause = format!(
+        "Both tried to create the same object, and {} came second.",
+        timeline.actor(failed)
+    );
+    let explanation = Explanation::new(cause, Advice::AdvisoryLock).at(&[failed]).beside([first]);
+    Some(Explanation { is_abort: true, ..explanation })
+}
+
+/// An operation commits a write, and is refused by a later statement.
+pub(super) fn partial_commit(run: FailedRun<'_>) -> Option<Explanation> {
+    let timeline = run.timeline;
+    let slot = Role::OPERATIONS
+        .into_iter()
+        .find(|it| !timeline.run.outcome.succeeded.contains(it))?
+        .slot();
+    let is_harmful = |step: &StepIndex| timeline.is_lasting_work(*step) && run.is_harmful(*step);
+    let write = timeline.of(slot).find(is_harmful)?;
+    let committed = timeline.visible_at(write)?;
+    let is_refusal =
+        |it: &StepIndex| timeline[*it].is_void_write() || timeline[*it].reply.is_error();
+    let refusal =
+        timeline.after(write).find(|it| timeline.time(*it) > committed && is_refusal(it))?;
+    let is_unseen_request =
+        timeline.run.exchanges.is_empty() && timeline[write].session != timeline[refusal].session;
+    let advice = if timeline[write].statement.kind == Kind::Call {
+        Advice::CallAfterWrite
+    } else if is_unseen_request {
+        Advice::PrepareOrOneTransaction
+    } else if timeline[write].request != timeline[refusal].request {
+        return None;
+    } else {
+        Advice::RollBackOnFailure
+    };
+    let cause = format!(
+        "{} failed after an earlier step of it had already taken effect.",
+        timeline.actor(write)
+    );
+    Some(Explanation::new(cause, advice).at(&[write, refusal]).beside(timeline.twin(refusal)))
+}
+
+pub(super) fn swallowed_error(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
+    let write = timeline.all().find(|it| timeline[*it].tampering == Some(Tampering::Reject))?;
+    let explanation = Explanation::new(
+        "The write failed, but the operation reported success, so its sender will not retry.",
+        Advice::ReportFailure,
+    );
+    Some(explanation.at(&[write]))
+}
+
+pub(super) fn unrecognized_repeat(run: FailedRun<'_>) -> Option<Explanation> {
+    let first = run.harm.differences.first()?;
+    let explanation = match (first.source, &first.kind) {
+        (Source::Call, DiffKind::Extra { .. }) => Explanation::new(
+            "The retry made the call again, and the service could not tell that it was a repeat.",
+            Advice::IdempotencyKey,
+        ),
+        (Source::Table, _) if run.timeline.run.fault.is_none() => {
+            Explanation::new("The second run did the work again.", Advice::RecordEventId)
+        }
+        _ => return None,
+    };
+    with_both_attempts(run, explanation)
+}
+
+pub(super) fn interrupted_attempt(run: FailedRun<'_>) -> Option<Explanation> {
+    run.harm.differences.first().filter(|first| first.source == Source::Table)?;
+    let cause = match work_of_attempts(run)? {
+        [Some(_), Some(_)] => {
+            "The first run committed its work, but not the record of it, so the retry did it again."
+        }
+        _ => {
+            "The first run committed only a part of its writes, and the retry did not complete them."
+        }
+    };
+    with_both_attempts(run, Explanation::new(cause, Advice::CommitWithRecord))
+}
+
+/// The first step of each attempt that wrote what differs.
+fn work_of_attempts(
+    FailedRun { timeline, harm, .. }: FailedRun<'_>,
+) -> Option<[Option<StepIndex>; 2]> {
+    let first = harm.differences.first()?;
+    let writes_it = |step: &StepIndex| {
+        let Statement { kind, target, .. } = &timeline[*step].statement;
+        let is_call = first.source == Source::Call && *kind == Kind::Call;
+        timeline.is_lasting(*step) && (is_call || *target == Some(table::word(&first.name)))
+    };
+    Some(Slot::OPERATIONS.map(|slot| timeline.of(slot).find(writes_it)))
+}
+
+/// `None` if a worker ran, because the fault may then be in its job.
+fn with_both_attempts(run: FailedRun<'_>, explanation: Explanation) -> Option<Explanation> {
+    let timeline = run.timeline;
+    let [own, repeated] = work_of_attempts(run)?;
+    let committed = timeline.of(Slot::A).filter(|it| timeline.is_lasting(*it));
+    let retried = timeline.of(Slot::B).filter(|it| timeline[*it].statement.kind != Kind::End);
+    let explanation = explanation.at(own.or(committed.clone().next_back()).as_slice());
+    let shown = committed.take(SHOWN_MAX).chain(retried.take(SHOWN_MAX)).chain(repeated);
+    timeline.all().all(|it| timeline[it].slot.is_operation()).then(|| explanation.beside(shown))
+}

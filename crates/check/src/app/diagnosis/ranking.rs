@@ -1,0 +1,254 @@
+//! Chooses the cycle of dependencies that explains a harm. The shortest cycle has two edges.
+
+use std::{
+    cmp::Reverse,
+    collections::{BTreeMap, BTreeSet},
+};
+
+use crate::app::{
+    diagnosis::failed_run::{self, FailedRun},
+    judge::{
+        comparison::record_diff::DiffKind,
+        graph::{
+            Dependency,
+            DependencyKind::{ReadWrite, WriteRead, WriteWrite},
+        },
+        gravity::{self, Gravity},
+        timeline::{Time, Timeline},
+    },
+    model::{
+        overlap::{Access, Overlap, overlap},
+        statement::sql_facts::Kind,
+        step::StepIndex,
+    },
+};
+
+/// The most edges that are combined into cycles.
+const EDGES_MAX: usize = 1_500;
+
+/// `out` leads from the victim to its rival, and `back` returns to the victim.
+#[derive(Debug, Clone, Copy)]
+pub(super) struct Cycle {
+    pub out: Dependency,
+    pub back: Dependency,
+}
+
+impl Cycle {
+    pub(super) fn steps(&self) -> [StepIndex; 4] {
+        [self.out.from, self.out.to, self.back.from, self.back.to]
+    }
+
+    /// Whether a job in Redis has missed a write of the operation that enqueued it.
+    pub(super) fn is_through_queue(&self, timeline: &Timeline<'_>) -> bool {
+        (self.out.kind, self.back.kind) == (ReadWrite, WriteRead)
+            && timeline[self.back.from].statement.kind == Kind::Redis
+            && timeline[self.back.to].statement.kind != Kind::Redis
+    }
+
+    /// Whether the victim used a row, and later overwrote a Redis key.
+    pub(super) fn is_through_cache(&self, timeline: &Timeline<'_>) -> bool {
+        self.back.kind == WriteWrite
+            && timeline[self.back.to].statement.kind == Kind::Redis
+            && timeline[self.out.from].statement.kind != Kind::Redis
+    }
+}
+
+/// The greatest one explains the harm. The fields count in this order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct Rank {
+    /// A cause comes before its effect.
+    precedes_harm: bool,
+    relevance: Relevance,
+    /// Whether the victim would have done no harm if it had run second, or checked its write.
+    is_decisive: bool,
+    form: Form,
+    certainty: usize,
+    /// Among equals: the paused actor, its latest steps, and the first write that it has missed.
+    position: (bool, [Time; 2], Reverse<Time>),
+}
+
+/// The cycles with the greatest one are those *through the harm*. Users have accepted findings by
+/// the statements of any of them, so a change here must not shrink that set.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct Relevance {
+    /// Whether the dependency has changed what an actor saw or left.
+    has_evidence: bool,
+    is_direct: bool,
+    touches_harm: bool,
+}
+
+/// How plainly a cycle shows a mistake.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Form {
+    /// No read is stale.
+    Writes,
+    StaleRead,
+    /// Each has missed a write of the other.
+    WriteSkew,
+    /// A stale read leads to a harmful write, a rejected one, or a job.
+    StaleDecision,
+    /// The victim runs into the very write that it has missed.
+    SameWrite,
+    /// It needs no serial run as evidence: a committed row is missing, or a cached value is old.
+    SelfEvident,
+}
+
+/// The cycle that explains the harm, and then the others through the harm.
+pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
+    let FailedRun { timeline, graph, .. } = run;
+    let harmful: BTreeSet<StepIndex> =
+        timeline.all().filter(|step| run.is_harmful(*step)).collect();
+    let mut edges = graph.edges.clone();
+    edges.retain(|edge| edge.overlap >= Overlap::Possible);
+    edges.sort_by_key(|edge| {
+        let is_harmful = harmful.contains(&edge.from) || harmful.contains(&edge.to);
+        Reverse((graph.has_evidence(edge), is_harmful, edge.overlap))
+    });
+    edges.truncate(EDGES_MAX);
+
+    let gravest = run.harm.differences.iter().min_by_key(|diff| Gravity::of(diff));
+    let extra = gravest.filter(|diff| matches!(diff.kind, DiffKind::Extra { .. }));
+    let damage = extra.into_iter().flat_map(|diff| failed_run::damaging_writes(timeline, diff));
+    let harmed_at =
+        damage.filter_map(|write| timeline.visible_at(write)).max().unwrap_or(Time::MAX);
+    let ranker = Ranker { run, harmful, harmed_at };
+    let mut ranked = Vec::new();
+    for &out in &edges {
+        let actors = [out.to, out.from].map(|step| timeline.actor(step));
+        let backs = edges
+            .iter()
+            .filter(|back| [back.from, back.to].map(|step| timeline.actor(step)) == actors);
+        // If the missed write also turned a later write of the victim down, that is the shorter story.
+        let rejection = backs.clone().find(|back| {
+            (out.kind, back.from, back.overlap) == (ReadWrite, out.to, Overlap::Certain)
+                && timeline[back.to].is_turned_down()
+        });
+        let is_direct = ranker.is_direct(out);
+        for &back in backs {
+            let shown =
+                Cycle { out, back: *rejection.filter(|_| back.from != out.to).unwrap_or(&back) };
+            ranked.extend(ranker.rank(Cycle { out, back }, is_direct).map(|rank| (rank, shown)));
+        }
+    }
+    let best = ranked.iter().max_by_key(|(rank, _)| rank).map(|(_, cycle)| *cycle);
+    best.into_iter().chain(through_harm(ranked)).collect()
+}
+
+/// Of the stale reads before one write, only the last counts. An accepted entry for an earlier one
+/// must not hide it.
+fn through_harm(mut ranked: Vec<(Rank, Cycle)>) -> Vec<Cycle> {
+    let relevance = ranked.iter().map(|(rank, _)| rank.relevance).max();
+    ranked.retain(|(rank, _)| Some(rank.relevance) == relevance);
+    ranked.sort_by_key(|(rank, cycle)| (rank.form, cycle.out.overlap, rank.position));
+    let stale = ranked.iter().filter(|(rank, _)| rank.form > Form::Writes);
+    let decided: BTreeSet<StepIndex> = stale.map(|(_, cycle)| cycle.back.to).collect();
+    let mut last = BTreeMap::new();
+    for (rank, cycle) in ranked {
+        if rank.form > Form::Writes || !decided.contains(&cycle.back.to) {
+            let [_, rest @ ..] = cycle.steps();
+            last.insert(rest, cycle);
+        }
+    }
+    last.into_values().collect()
+}
+
+struct Ranker<'a> {
+    run: FailedRun<'a>,
+    harmful: BTreeSet<StepIndex>,
+    /// When there was a row or a call too many.
+    harmed_at: Time,
+}
+
+impl Ranker<'_> {
+    /// `None` if nothing supports the cycle.
+    fn rank(&self, cycle: Cycle, is_direct: bool) -> Option<Rank> {
+        let Cycle { out, back } = cycle;
+        let FailedRun { timeline, graph, .. } = self.run;
+        let form = self.form(cycle)?;
+        let ends_in_harm = self.harmful.contains(&back.to);
+        let is_unchecked = timeline[back.to].is_void_write() && self.commits_harm_after(back.to);
+        let is_harmful =
+            is_unchecked || cycle.steps().iter().any(|step| self.harmful.contains(step));
+        let [is_out_certain, is_back_certain] =
+            [out, back].map(|edge| edge.overlap == Overlap::Certain);
+        let is_certain = is_out_certain && is_back_certain;
+        let first = &timeline[out.from];
+        let has_evidence = match out.kind {
+            // No serial run says what a worker should have read.
+            ReadWrite if first.slot.is_worker() && (is_out_certain || first.reply.is_empty()) => {
+                true
+            }
+            ReadWrite => graph.has_evidence(&out) || form == Form::SelfEvident,
+            _ => graph.has_evidence(&back) || is_certain && ends_in_harm,
+        };
+        let is_supported = is_certain || graph.has_evidence(&out) && back.kind != WriteWrite;
+        let is_mirrored = timeline[out.to].statement.label() == timeline[back.to].statement.label();
+        let signs =
+            [ends_in_harm, graph.has_evidence(&back), is_out_certain, is_back_certain, is_mirrored];
+        let is_paused = timeline.paused().is_some_and(|step| timeline.actor(step) == first.slot);
+        (has_evidence || is_harmful || is_certain).then(|| Rank {
+            precedes_harm: timeline.time(out.from) <= self.harmed_at,
+            relevance: Relevance {
+                has_evidence,
+                is_direct,
+                touches_harm: is_harmful && is_supported,
+            },
+            is_decisive: is_unchecked || ends_in_harm && graph.lacks_serial_twin(back.to),
+            form,
+            certainty: signs.into_iter().filter(|sign| *sign).count(),
+            position: (
+                is_paused,
+                [out.from, back.to].map(|step| timeline.time(step)),
+                Reverse(timeline.time(out.to)),
+            ),
+        })
+    }
+
+    /// `None` for a cycle that is better read from its other edge.
+    fn form(&self, cycle: Cycle) -> Option<Form> {
+        let Cycle { out, back } = cycle;
+        let FailedRun { timeline, graph, .. } = self.run;
+        let is_in_order = timeline.time(out.from) < timeline.time(back.to);
+        let is_rejected = back.kind == WriteRead && timeline[back.to].is_turned_down();
+        let collides = is_in_order && (back.kind == WriteWrite || is_rejected);
+        if out.kind != ReadWrite {
+            return (is_in_order && back.kind != ReadWrite).then_some(Form::Writes);
+        }
+        Some(if graph.is_after_commit(&out) {
+            if timeline[out.from].reply.is_empty() { Form::SelfEvident } else { Form::SameWrite }
+        } else if collides && out.to == back.from {
+            Form::SameWrite
+        } else if collides && (is_rejected || self.harmful.contains(&back.to)) {
+            if cycle.is_through_cache(timeline) { Form::SelfEvident } else { Form::StaleDecision }
+        } else if cycle.is_through_queue(timeline) {
+            (!is_in_order).then_some(Form::StaleDecision)?
+        } else if back.kind == ReadWrite {
+            Form::WriteSkew
+        } else {
+            Form::StaleRead
+        })
+    }
+
+    /// False if the missed write is in a log while the harm is elsewhere, or if the reader had
+    /// replaced the value itself before that write.
+    fn is_direct(&self, out: Dependency) -> bool {
+        let FailedRun { timeline, harm, conflict_tables, .. } = self.run;
+        let missed = &timeline[out.to];
+        let looks_like_log = |name: &String| gravity::is_log(name);
+        let mut harmed = harm.differences.iter().map(|diff| &diff.name).chain(conflict_tables);
+        let is_aside =
+            missed.statement.target.iter().any(looks_like_log) && !harmed.all(looks_like_log);
+        let replaces = |own: StepIndex| {
+            overlap(Access::Write(&timeline[own]), Access::Write(missed)) == Overlap::Certain
+                && timeline.is_lasting(own)
+                && timeline.visible_at(own) < Some(timeline.time(out.to))
+        };
+        !(is_aside || out.kind == ReadWrite && timeline.after(out.from).any(replaces))
+    }
+
+    fn commits_harm_after(&self, step: StepIndex) -> bool {
+        let timeline = self.run.timeline;
+        let mut later = timeline.after(step).filter(|later| self.harmful.contains(later));
+        later.any(|write| timeline.share_transaction(step, write) && timeline.is_lasting(write))
+    }
+}

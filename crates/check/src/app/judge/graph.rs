@@ -1,0 +1,308 @@
+//! The dependencies between the steps of different actors. A run whose graph has no cycle is
+//! equivalent to a serial one (Adya, "Weak Consistency", 1999).
+//!
+//! A cycle fails no run. It explains a harm, or shows that a wrong value could have gone unnoticed.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::Serialize;
+
+use crate::app::{
+    judge::{
+        baseline::Baseline,
+        timeline::{Time, Timeline},
+    },
+    model::{
+        ids::{Role, Slot},
+        overlap::{Access, Overlap},
+        statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
+        step::{Step, StepIndex},
+    },
+};
+
+use crate::app::model::overlap::overlap;
+
+/// The most steps that are connected.
+const STEPS_MAX: usize = 1_500;
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum DependencyKind {
+    /// The first step did not see what the second one wrote.
+    ReadWrite,
+    /// The second step saw what the first one wrote.
+    WriteRead,
+    /// The second step replaced what the first one wrote.
+    WriteWrite,
+}
+
+/// In an equivalent serial order, the actor of `from` would come before the actor of `to`.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct Dependency {
+    pub kind: DependencyKind,
+    pub from: StepIndex,
+    pub to: StepIndex,
+    pub overlap: Overlap,
+}
+
+/// What the serial runs say about a step.
+#[derive(Clone, Copy, Default)]
+struct Node {
+    /// Whether its reply differs from the one that its operation gets when it runs second, and
+    /// when it runs first. `None` if that is unknown.
+    is_stale: Option<bool>,
+    is_changed: Option<bool>,
+    /// When its write became visible, if it lasts.
+    visible_at: Option<Time>,
+}
+
+pub(crate) struct Graph<'a> {
+    timeline: &'a Timeline<'a>,
+    nodes: BTreeMap<StepIndex, Node>,
+    pub edges: Vec<Dependency>,
+}
+
+impl<'a> Graph<'a> {
+    pub(crate) fn new(timeline: &'a Timeline<'a>, baseline: &Baseline<'_>) -> Self {
+        let is_compared = |step: &Step| {
+            let Statement { kind, tables, .. } = &step.statement;
+            // A queue's library keeps its books in Redis, in an order that decides nothing.
+            let is_library = *kind == Kind::Redis
+                && (step.is_poll
+                    || step.slot.is_worker()
+                        && step.statement.commands.len() > 1
+                        && !step.written_keys().any(|key| {
+                            timeline.run.outcome.keys.contains_key(&key)
+                                && baseline.has_fixed_name(&key)
+                        }));
+            *kind >= Kind::Read
+                && !is_library
+                && (tables.is_empty()
+                    || !tables.iter().all(|table| baseline.observer.ignored.has_word(table)))
+        };
+        let node = |index: StepIndex| {
+            let step = &timeline[index];
+            // Deleting a key that is missing still invalidates it.
+            let writes =
+                step.has_effect() || step.statement.may_delete_key() && !step.statement.is_script();
+            let node = Node {
+                is_stale: differs(timeline, index, baseline, step.role().other()),
+                is_changed: differs(timeline, index, baseline, step.role()),
+                visible_at: writes.then(|| timeline.visible_at(index)).flatten(),
+            };
+            (index, node)
+        };
+        let steps = timeline.all().filter(|index| is_compared(&timeline[*index]));
+        let mut graph =
+            Self { timeline, nodes: steps.take(STEPS_MAX).map(node).collect(), edges: Vec::new() };
+        let mut edges = Vec::new();
+        for (&write, _) in graph.nodes.iter().filter(|(_, node)| node.visible_at.is_some()) {
+            let others =
+                graph.nodes.keys().filter(|other| timeline[**other].slot != timeline[write].slot);
+            edges.extend(
+                others
+                    .flat_map(|&other| {
+                        [graph.read_edge(other, write), graph.write_edge(write, other)]
+                    })
+                    .flatten(),
+            );
+        }
+        edges.extend(graph.nodes.keys().filter_map(|&step| graph.job_edge(step)));
+
+        graph.edges = edges;
+        graph
+    }
+
+    /// The dependency between a step that reads or checks, and another actor's write.
+    fn read_edge(&self, read: StepIndex, write: StepIndex) -> Option<Dependency> {
+        let timeline = self.timeline;
+        let [reader, writer] = [read, write].map(|index| &timeline[index]);
+        let is_hidden = reader.has_hidden_check();
+        let checks = reader.is_read() || reader.is_turned_down() || is_hidden;
+        // A write with a `WHERE` misses a row that appears later.
+        let selects = reader.statement.kind == Kind::Write
+            && !reader.statement.is_insert()
+            && !reader.statement.tables.is_empty()
+            && writer.statement.is_insert();
+        let overlap = if checks || selects {
+            overlap(Access::Read(reader), Access::Write(writer))
+        } else {
+            Overlap::None
+        };
+        if overlap == Overlap::None {
+            return None;
+        }
+        let node = self.nodes[&read];
+        let is_missed = self.nodes[&write].visible_at? > timeline.time(read)
+            || self.is_snapshot_read(read, write, overlap);
+        if !is_missed {
+            return checks.then_some(Dependency {
+                kind: DependencyKind::WriteRead,
+                from: write,
+                to: read,
+                overlap,
+            });
+        }
+        let is_irrelevant = node.is_stale == Some(false) && writer.slot.is_operation();
+        let is_guess = overlap < Overlap::Certain && node.is_stale != Some(true) && !checks;
+        (!is_irrelevant && !is_guess && !reader.reply.is_error()).then_some(Dependency {
+            kind: DependencyKind::ReadWrite,
+            from: read,
+            to: write,
+            overlap,
+        })
+    }
+
+    /// Whether a read has missed a committed write, because its transaction or its wait for a lock
+    /// began before that commit.
+    fn is_snapshot_read(&self, read: StepIndex, write: StepIndex, overlap: Overlap) -> bool {
+        let timeline = self.timeline;
+        let Node { is_stale, is_changed, .. } = self.nodes[&read];
+        let reader = &timeline[read];
+        let is_insert = timeline[write].statement.is_insert();
+        let lacks_row = is_insert
+            && overlap == Overlap::Certain
+            && !reader.statement.clauses.has_other_filter
+            && (matches!(reader.reply, Reply::Rows { count: 0, .. })
+                || reader.is_void_write() && !reader.statement.is_insert());
+        let has_old_reply = is_stale == Some(true) && is_changed == Some(false);
+        let began_earlier = || {
+            let is_early = |earlier: StepIndex| {
+                timeline.share_transaction(earlier, read)
+                    && (timeline.has_waited(earlier)
+                        || Some(timeline.time(earlier)) < self.nodes[&write].visible_at)
+            };
+            timeline.has_waited(read) && is_insert
+                || !reader.statement.is_locking() && timeline.before(read).any(is_early)
+        };
+        let has_checked_before_wait =
+            reader.has_hidden_check() && timeline.has_waited(read) && is_stale == Some(true);
+        has_checked_before_wait
+            || (lacks_row
+                || has_old_reply
+                    && reader.is_read()
+                    && (overlap == Overlap::Certain || reader.statement.clauses.has_other_filter))
+                && began_earlier()
+    }
+
+    fn write_edge(&self, earlier: StepIndex, later: StepIndex) -> Option<Dependency> {
+        let timeline = self.timeline;
+        self.nodes[&later].visible_at.filter(|_| timeline.time(earlier) < timeline.time(later))?;
+        let overlap = overlap(Access::Write(&timeline[earlier]), Access::Write(&timeline[later]));
+        (overlap != Overlap::None).then_some(Dependency {
+            kind: DependencyKind::WriteWrite,
+            from: earlier,
+            to: later,
+            overlap,
+        })
+    }
+
+    /// The first statement of a job depends on the Redis command that enqueued it. Queues move a
+    /// job between keys, so only the order of the steps connects the two.
+    fn job_edge(&self, first: StepIndex) -> Option<Dependency> {
+        let timeline = self.timeline;
+        let is_work = |step: &Step| {
+            step.slot.is_worker() && !step.is_poll && step.statement.kind < Kind::Redis
+        };
+        let is_enqueue = |step: &Step| {
+            step.slot.is_operation() && step.statement.kind == Kind::Redis && step.has_effect()
+        };
+        let earlier = self
+            .nodes
+            .range(..first)
+            .rev()
+            .map(|(index, _)| *index)
+            .filter(|_| is_work(&timeline[first]));
+        let since_last_job = earlier.take_while(|index| {
+            !is_work(&timeline[*index]) || timeline[*index].slot != timeline[first].slot
+        });
+        let enqueue = since_last_job
+            .filter(|index| timeline.time(*index) < timeline.time(first))
+            .find(|index| is_enqueue(&timeline[*index]))?;
+        Some(Dependency {
+            kind: DependencyKind::WriteRead,
+            from: enqueue,
+            to: first,
+            overlap: Overlap::Possible,
+        })
+    }
+
+    /// Whether the serial runs show that the dependency has changed what an operation saw.
+    pub(crate) fn has_evidence(&self, edge: &Dependency) -> bool {
+        match edge.kind {
+            DependencyKind::ReadWrite => {
+                self.nodes[&edge.from].is_stale == Some(true) || self.is_after_commit(edge)
+            }
+            DependencyKind::WriteRead => self.nodes[&edge.to].is_changed == Some(true),
+            DependencyKind::WriteWrite => false,
+        }
+    }
+
+    /// Whether the serial run in which a step's operation comes second has no such step, or no whole
+    /// reply to it.
+    pub(crate) fn lacks_serial_twin(&self, step: StepIndex) -> bool {
+        self.nodes[&step].is_stale.is_none()
+    }
+
+    /// Of the edges that can pass a value on, those from which a path leads back to their first actor.
+    pub(super) fn cyclic_edges(&self) -> impl Iterator<Item = &Dependency> {
+        // A lock or a guarded write that is turned down returns no value, and neither does a missing row.
+        let edges = self.edges.iter().filter(|edge| {
+            let [from, to] = [edge.from, edge.to].map(|step| &self.timeline[step]);
+            match edge.kind {
+                DependencyKind::ReadWrite => !from.is_turned_down(),
+                DependencyKind::WriteRead => to.statement.is_insert() || !to.reply.is_empty(),
+                DependencyKind::WriteWrite => true,
+            }
+        });
+        let slots =
+            |edge: &Dependency| (self.timeline[edge.from].slot, self.timeline[edge.to].slot);
+        let mut paths: BTreeSet<(Slot, Slot)> = edges.clone().map(slots).collect();
+        for via in Slot::ALL {
+            let targets = || paths.iter().filter(|(from, _)| *from == via);
+            let sources = paths.iter().filter(|(_, to)| *to == via);
+            let longer: Vec<_> =
+                sources.flat_map(|(from, _)| targets().map(|(_, to)| (*from, *to))).collect();
+            paths.extend(longer);
+        }
+        // The path may lead through the steps that were left out.
+        let is_cut = self.nodes.len() == STEPS_MAX;
+        edges.filter(move |edge| {
+            let (from, to) = slots(edge);
+            is_cut || paths.contains(&(to, from))
+        })
+    }
+
+    /// Whether a read has missed a write that was committed before the read returned.
+    pub(crate) fn is_after_commit(&self, edge: &Dependency) -> bool {
+        edge.kind == DependencyKind::ReadWrite
+            && self.nodes[&edge.to].visible_at < Some(self.timeline.time(edge.from))
+    }
+}
+
+/// Whether a step's reply differs from the one in the serial run that starts with `first`.
+fn differs(
+    timeline: &Timeline<'_>,
+    index: StepIndex,
+    baseline: &Baseline<'_>,
+    first: Role,
+) -> Option<bool> {
+    let step = &timeline[index];
+    let label = step.statement.label();
+    let serial = step.slot.is_operation().then(|| baseline.starting_with(first))?;
+    let same = serial
+        .steps_of(step.role())
+        .filter(|other| other.statement.label() == label)
+        .nth(timeline.occurrence(index))?;
+    if same.reply != step.reply {
+        return Some(true);
+    }
+    // The rest of a long value, or of many rows, may differ unseen.
+    let is_whole = match &step.reply {
+        Reply::Rows { first, count, .. } => {
+            *count <= 1 && !first.iter().any(|value| value.contains('…'))
+        }
+        _ => step.statement.kind == Kind::Redis,
+    };
+    (is_whole || first == step.role()).then_some(false)
+}
