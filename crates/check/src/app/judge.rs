@@ -1,7 +1,7 @@
 //! Decides whether a recorded run is correct. Nothing here uses a server or a clock.
 
 pub(crate) mod baseline;
-pub(crate) mod blind_spot;
+pub(crate) mod baseline_gaps;
 pub(crate) mod comparison;
 mod contention;
 mod differences;
@@ -13,8 +13,10 @@ pub(crate) mod harm;
 pub(crate) mod judgement;
 pub(crate) mod observation;
 pub(crate) mod outcome;
+pub(crate) mod pass_gaps;
 pub(crate) mod references;
 pub(crate) mod repeatability;
+pub(crate) mod run_gaps;
 pub(crate) mod serial_orders;
 pub(crate) mod stack_trace;
 pub(crate) mod success;

@@ -16,3 +16,4 @@ pub(crate) mod statement;
 pub(crate) mod step;
 pub(crate) mod table;
 pub(crate) mod verdict;
+pub(crate) mod word_lists;

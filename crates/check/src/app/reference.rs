@@ -13,7 +13,12 @@ use crate::app::{
         gap::Gap,
         tolerances::{TOLERANCES, Tolerance},
     },
-    model::{login::Login, statement::dialect::Dialect, verdict::Verdict},
+    model::{
+        login::Login,
+        statement::dialect::Dialect,
+        verdict::Verdict,
+        word_lists::{self, WordList},
+    },
     project::{cli_flags::CheckAppArgs, toml_file::ProjectFile},
     testbed::environment::{Addresses, Environment},
 };
@@ -219,64 +224,7 @@ fn meaning(variant: &impl strum::EnumMessage) -> String {
 }
 
 fn gap(gap: Gap) -> Vec<String> {
-    let meaning = match gap {
-        Gap::PauseLeftOut => {
-            "`--budget`, `--time` or an interruption ended the search before a schedule with one pause."
-        }
-        Gap::PauseMissed => {
-            "The operation did not send the statement before which it was to pause."
-        }
-        Gap::FaultLeftOut => "The search ended before a fault of an idempotent operation.",
-        Gap::FaultMissed => {
-            "A fault could not be injected, or the operation never responded after it."
-        }
-        Gap::Procedure => {
-            "A stored routine or a long batch has several statements, and no pause is possible between them."
-        }
-        Gap::OverlappingJobs => {
-            "One worker ran two jobs at once. Without a finding, the check is inconclusive. Set its concurrency to 1."
-        }
-        Gap::DelayedJob => {
-            "A job was still waiting for its time when the run ended. Shorten its delay for the check."
-        }
-        Gap::BackgroundStatement => {
-            "The idle application repeats a statement on a table that operations write, so it is never paused."
-        }
-        Gap::UncomparedValue => {
-            "A value differs in every run, so a wrong one would pass. Test it with `--invariant`."
-        }
-        Gap::StaleWrite => {
-            "The operations interleaved as they do in no serial run, and wrote a value that cannot be compared exactly, such as a hash or a short random code."
-        }
-        Gap::UncomparedEffect => {
-            "A schedule sent other notifications, Redis messages, increments or GETs to the stub than any serial run."
-        }
-        Gap::LoggedError => "A schedule printed a stack trace that no serial run has.",
-        Gap::WriteAfterResponse => {
-            "An idempotent operation responds before its first write, so nothing retries that write."
-        }
-        Gap::AmbiguousRows => "Too many new rows look alike to match their ids.",
-        Gap::LongReply => "A response is longer than 512 KiB.",
-        Gap::UnseenResponses => "No request went to `$APP_URL`, so a 500 counts as a refusal.",
-        Gap::UnclearSuccess => {
-            "A redirect may be a success or a refusal. Set the operation's key `success`."
-        }
-        Gap::IdleBuyer => "The operation did its work for only one value of `BUYER`.",
-        Gap::KeyInUse => {
-            "Both operations sent one idempotency key. Stripe answers that with a 409 while the first call runs, but the stub never does."
-        }
-        Gap::UnrepeatedWarning => "A warning did not show again in a replay.",
-        Gap::RequestLeftOut => {
-            "A recorded request changed something, but could not be checked. The report says why."
-        }
-        Gap::PairLeftOut => {
-            "The time was up before a pair of different recorded requests. Raise `--time`."
-        }
-        Gap::BackgroundWork => {
-            "In a recording, work in the background writes a table at no fixed time, so that table is not compared."
-        }
-    };
-    vec![id(gap), meaning.to_owned()]
+    vec![id(gap), meaning(&gap)]
 }
 
 #[test]
@@ -287,6 +235,7 @@ fn the_reference_is_up_to_date() {
             format!("In a schedule, {}.", row.reason),
         ]
     };
+    let word_list = |list: &WordList| vec![list.words.to_owned(), list.effect.to_owned()];
     let sections = [
         ("{flags}", flags()),
         ("{keys}", keys("", project_key)),
@@ -306,6 +255,7 @@ fn the_reference_is_up_to_date() {
                 Anomaly::VARIANTS.iter().copied().map(anomaly),
             ),
         ),
+        ("{words}", table(&["words", "effect"], word_lists::ALL.iter().map(word_list))),
         ("{gaps}", table(&["gap", "meaning"], Gap::VARIANTS.iter().copied().map(gap))),
         ("{excuses}", table(&["excuse", "meaning"], TOLERANCES.iter().map(tolerance))),
     ];

@@ -13,13 +13,14 @@ use crate::app::{
             Dependency,
             DependencyKind::{ReadWrite, WriteRead, WriteWrite},
         },
-        gravity::{self, Gravity},
+        gravity::Gravity,
         timeline::{Time, Timeline},
     },
     model::{
         overlap::{Access, Overlap, overlap},
         statement::sql_facts::Kind,
         step::StepIndex,
+        word_lists,
     },
 };
 
@@ -234,7 +235,7 @@ impl Ranker<'_> {
     fn is_direct(&self, out: Dependency) -> bool {
         let FailedRun { timeline, harm, conflict_tables, .. } = self.run;
         let missed = &timeline[out.to];
-        let looks_like_log = |name: &String| gravity::is_log(name);
+        let looks_like_log = |name: &String| word_lists::LOGS.has_word_of(name);
         let mut harmed = harm.differences.iter().map(|diff| &diff.name).chain(conflict_tables);
         let is_aside =
             missed.statement.target.iter().any(looks_like_log) && !harmed.all(looks_like_log);

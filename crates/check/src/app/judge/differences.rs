@@ -117,7 +117,7 @@ fn in_keys(outcome: &Outcome, reference: &Reference, references: &References) ->
         let mismatches: Option<Vec<_>> =
             patterns.iter().map(|pattern| pattern.mismatch(value, outcome.clock)).collect();
         if let Some([value, serial_value]) = mismatches.into_iter().flatten().next() {
-            let cell = Cell { column: String::new(), path: String::new(), value, serial_value };
+            let cell = Cell { value, serial_value, ..Cell::default() };
             differences.push(Difference::KeyValue(RecordDiff {
                 source: Source::Redis,
                 name: String::from_utf8_lossy(&key.1).into_owned(),

@@ -1,6 +1,6 @@
 //! How much harm a finding does, as far as its differences show. It decides only the order of a report.
 
-use std::{collections::BTreeSet, iter};
+use std::collections::BTreeSet;
 
 use serde::Serialize;
 
@@ -12,28 +12,8 @@ use crate::app::{
         },
         harm::Harm,
     },
-    model::{ids::Role, verdict::Verdict},
+    model::{ids::Role, verdict::Verdict, word_lists},
 };
-
-/// Parts of the names of tables and calls, and of columns, that only keep the books.
-const LOG_WORDS: [&str; 14] = [
-    "activities",
-    "activity",
-    "analytics",
-    "audit",
-    "audits",
-    "histories",
-    "history",
-    "log",
-    "logs",
-    "metrics",
-    "session",
-    "sessions",
-    "statistics",
-    "stats",
-];
-const COUNTER_WORDS: [&str; 8] =
-    ["attempts", "hits", "modified", "retries", "seen", "updated", "views", "visits"];
 
 /// The worst comes first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, strum::Display)]
@@ -75,7 +55,7 @@ impl Gravity {
     pub(crate) fn of(difference: &RecordDiff) -> Self {
         let is_negative = |text: &str| text.parse::<f64>().is_ok_and(|number| number < 0.0);
         match (&difference.kind, difference.source) {
-            _ if is_log(&difference.name) => Self::Bookkeeping,
+            _ if word_lists::LOGS.has_word_of(&difference.name) => Self::Bookkeeping,
             (DiffKind::Extra { .. }, Source::Call | Source::Email) => Self::Grave,
             (DiffKind::Changed { cells }, _)
                 if cells
@@ -105,24 +85,6 @@ impl Gravity {
     }
 }
 
-/// Whether a table or a call only keeps the books, by its name.
-pub(crate) fn is_log(name: &str) -> bool {
-    has_word(name, &LOG_WORDS)
-}
-
 pub(crate) fn is_bookkeeping(cell: &Cell) -> bool {
-    let is_present = |text: &str| text.starts_with("now ") && text.ends_with(" s");
-    has_word(&cell.column, &COUNTER_WORDS)
-        || is_present(&cell.value)
-        || is_present(&cell.serial_value)
-}
-
-/// Whether a name in snake case or camel case has one of these words.
-fn has_word(name: &str, words: &[&str]) -> bool {
-    let mut spaced = String::new();
-    for (previous, character) in iter::once(' ').chain(name.chars()).zip(name.chars()) {
-        spaced.extend((character.is_uppercase() && previous.is_lowercase()).then_some(' '));
-        spaced.extend(character.to_lowercase());
-    }
-    spaced.split(|character: char| !character.is_alphanumeric()).any(|word| words.contains(&word))
+    cell.is_present_time || word_lists::COUNTERS.has_word_of(&cell.column)
 }

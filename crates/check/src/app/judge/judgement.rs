@@ -15,7 +15,6 @@ use crate::{
     app::{
         judge::{
             baseline::Baseline,
-            blind_spot,
             comparison::record_diff::RecordDiff,
             differences::{self, Difference},
             gap::{self, Gap, Gaps},
@@ -99,6 +98,13 @@ fn classify(comparison: &Comparison<'_>) -> Judgement {
         let admitted: Vec<_> =
             remaining.extract_if(.., |it| (tolerance.admits)(comparison, it)).collect();
         judgement.excuses.extend(tolerance.excuse.filter(|_| !admitted.is_empty()));
+        // Only its name says that a table holds sessions, and a name alone passes nothing.
+        for difference in admitted.iter().filter(|_| tolerance.excuse == Some(Excuse::SessionWrite))
+        {
+            let Difference::Data(RecordDiff { name, .. }) = difference else { continue };
+            let subject = format!("{name}, which a failed operation saved");
+            gap::add(&mut judgement.gaps, Gap::UncomparedValue, [subject]);
+        }
     }
     let mut verdicts: BTreeMap<Verdict, Vec<RecordDiff>> = BTreeMap::new();
     for difference in remaining {
@@ -120,7 +126,7 @@ enum Consequence {
 /// What a difference means if no tolerance admits it.
 fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequence {
     let key_gap = |key: &KeyId, remark: &str| {
-        Consequence::Gap(Gap::UncomparedValue, format!("{}, {remark}", blind_spot::key_name(key)))
+        Consequence::Gap(Gap::UncomparedValue, format!("{}, {remark}", gap::key_name(key)))
     };
     match difference {
         Difference::Data(diff) => Consequence::Harm(data_verdict(comparison), Some(diff)),

@@ -20,7 +20,7 @@ use crate::{
                 sql_facts::{Kind, Verb},
             },
             step::Step,
-            table,
+            table, word_lists,
         },
         project::{
             ignored_data::Ignored,
@@ -30,11 +30,6 @@ use crate::{
     },
     engine::redis_command::KeyId,
 };
-
-/// Columns in which frameworks keep the content of a session.
-const SESSION_COLUMNS: [&str; 6] =
-    ["attribute_bytes", "data", "payload", "sess", "sess_data", "session_data"];
-const LOGIN_WORDS: [&str; 3] = ["login", "logon", "signin"];
 
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) enum Success {
@@ -207,9 +202,8 @@ pub(super) fn unclear_places(
         serial.iter().filter(|run| success.is_met(run, role) && !has_effect(run, role, ignored));
     let refusals = idle.filter_map(|run| place(only_response(run, role)?));
     let is_login = |place: &&String| {
-        let letters =
-            place.split('?').next().unwrap_or_default().to_lowercase().replace(['-', '_'], "");
-        LOGIN_WORDS.iter().any(|word| letters.contains(word))
+        let letters = place.split('?').next().unwrap_or_default().replace(['-', '_'], "");
+        word_lists::LOGINS.has_part_of(&letters)
     };
     refusals.chain(places.iter().filter(is_login).cloned()).collect()
 }
@@ -229,7 +223,7 @@ pub(crate) fn has_effect(run: &History, role: Role, ignored: &Ignored) -> bool {
     // A refused request may also write to Redis: to its session, or to a rate limit.
     let is_redis_work = |step: &Step| {
         let is_session =
-            |(_, key): KeyId| String::from_utf8_lossy(&key).to_lowercase().contains("sess");
+            |(_, key): KeyId| word_lists::SESSIONS.has_word_of(&String::from_utf8_lossy(&key));
         let is_upkeep = |(name, _): &(String, Vec<u8>)| {
             PLAIN_SETS.contains(&name.as_str()) || name.contains("INCR") || name.contains("EXPIRE")
         };
@@ -260,10 +254,9 @@ pub(super) fn is_lasting_work(run: &History, step: &Step, ignored: &Ignored) -> 
             .flat_map(|table| &table.columns)
             .peekable();
         // A table whose rows have not changed is not recorded, and has had no effect either.
-        name.contains("session")
+        word_lists::SESSIONS.has_word_of(name)
             && (columns.peek().is_none()
-                || columns
-                    .any(|column| SESSION_COLUMNS.contains(&column.name.to_lowercase().as_str())))
+                || columns.any(|column| word_lists::SESSION_COLUMNS.has(&column.name)))
     };
     let is_upkeep = |table: &String| {
         ignored.has_word(table) || is_session(table) && statement.facts.verb != Verb::Delete

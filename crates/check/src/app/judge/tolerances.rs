@@ -18,7 +18,7 @@ use crate::app::{
         plan::Experiment,
         statement::sql_facts::{Kind, Verb},
         step::Step,
-        table,
+        table, word_lists,
     },
 };
 
@@ -235,7 +235,7 @@ fn is_session_write(comparison: &Comparison<'_>, difference: &Difference) -> boo
         own.is_some() && successes.any(|success| last_write(success, *role) == own)
     };
     *experiment == Experiment::Interleave
-        && diff.name.contains("session")
+        && word_lists::SESSIONS.has_word_of(&diff.name)
         && run.outcome.refusals.keys().any(saves_as_usual)
 }
 

@@ -20,18 +20,13 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::app::{
-    model::ids::Slot,
+    model::{ids::Slot, word_lists},
     project::secrets::index::Priority,
     proxy::{gate::Gate, http, socket_owner},
 };
 
 /// Further connections wait in the listener's backlog.
 const CONNECTIONS_MAX: usize = 400;
-/// A `GET` of such a file changes nothing, and need not wait for its turn.
-const STATIC_EXTENSIONS: [&str; 17] = [
-    "avif", "css", "eot", "gif", "ico", "jpeg", "jpg", "js", "map", "mjs", "otf", "png", "svg",
-    "ttf", "webp", "woff", "woff2",
-];
 
 pub(crate) type RelayedResponse = Response<UnsyncBoxBody<Bytes, hyper::Error>>;
 
@@ -156,7 +151,7 @@ fn is_static_or_stream(request: &Request<Incoming>) -> bool {
         .uri()
         .path()
         .rsplit_once('.')
-        .is_some_and(|(_, extension)| STATIC_EXTENSIONS.contains(&extension));
+        .is_some_and(|(_, extension)| word_lists::STATIC_FILES.has(extension));
     request.method().is_safe()
         && (is_file
             || has(header::UPGRADE, "websocket")

@@ -7,7 +7,7 @@ use percent_encoding::percent_decode;
 
 use crate::{
     app::{
-        model::{step::Step, table::Change},
+        model::{step::Step, table::Change, word_lists},
         project::recorded_request::RecordedRequest,
     },
     engine::text::shorten,
@@ -54,7 +54,7 @@ impl Routes {
         let is_id = |segment: &str| {
             let is_version =
                 segment.strip_prefix('v').is_some_and(|number| number.parse::<u8>().is_ok())
-                    || ["oauth2", "2fa", "i18n", "s3"].contains(&segment);
+                    || word_lists::ROUTE_WORDS.has(segment);
             let is_looked_up = || {
                 steps.iter().any(|step| {
                     step.statement.clauses.equal_values.iter().any(|value| value == segment)

@@ -21,6 +21,7 @@ use crate::app::{
     model::{
         step::StepIndex,
         verdict::{Severity, Verdict},
+        word_lists,
     },
     project::cast::Cast,
     report::{
@@ -34,15 +35,6 @@ use crate::app::{
 
 const SOURCE_HINT: &str = "For source lines, make the application print the stack trace of an unexpected database error, \
     with the frames of your own code.";
-
-/// The statuses of an order, a payment or a job, in the order in which it passes through them.
-const STAGES: [&str; 5] = [
-    "created draft initiated new",
-    "open pending placed queued requested submitted unpaid waiting",
-    "authorized in_progress processing running started",
-    "approved captured confirmed paid succeeded",
-    "canceled cancelled closed complete completed delivered done finished fulfilled refunded shipped",
-];
 
 pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
     let finding = &masking::finding(finding, cast.project);
@@ -103,11 +95,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
 
 /// Two orders mostly leave different values for good reason, unless a status goes backwards.
 pub(super) fn is_notable(finding: &Finding) -> bool {
-    let stage = |status: &str| {
-        STAGES
-            .iter()
-            .position(|words| words.split(' ').any(|word| status.eq_ignore_ascii_case(word)))
-    };
+    let stage = |status: &str| word_lists::STATUSES.group_of(status);
     let goes_backwards = |cell: &Cell| {
         stage(&cell.value).zip(stage(&cell.serial_value)).is_some_and(|(one, other)| one != other)
     };

@@ -11,12 +11,12 @@ use crate::app::{
     diagnosis::{analysis, fingerprint},
     judge::{
         baseline::Baseline,
-        blind_spot,
+        baseline_gaps,
         evidence::{Entry, Examination},
         gap::{self, Gap, Gaps},
         harm::Harm,
         outcome::Run,
-        serial_orders,
+        pass_gaps, run_gaps, serial_orders,
         suspects::{self, Confirmation},
         tolerances::Excuse,
     },
@@ -97,7 +97,7 @@ impl<'a> PairResult<'a> {
             _ => None,
         };
         let mut gaps = Gaps::new();
-        baseline.serial.iter().for_each(|run| gap::add_of_run(&mut gaps, run));
+        baseline.serial.iter().for_each(|run| run_gaps::add(&mut gaps, run));
         Self {
             has_closed_procedure: skip.is_none()
                 && baseline.serial.iter().any(has_closed_procedure),
@@ -119,7 +119,7 @@ impl<'a> PairResult<'a> {
         let Examination { run, number, count, .. } = examination;
         self.stalled += if run.has_stalled() { *count } else { 0 };
         self.has_closed_procedure |= has_closed_procedure(run);
-        gap::add_of_run(&mut self.gaps, run);
+        run_gaps::add(&mut self.gaps, run);
         let confirmation = suspects::confirm(&self.baseline, examination, &self.findings);
         let mut excuse = None;
         if let Confirmation::Passed(judgement) = &confirmation {
@@ -127,7 +127,7 @@ impl<'a> PairResult<'a> {
             for (gap, subjects) in judgement.gaps.clone() {
                 gap::add(&mut self.gaps, gap, subjects);
             }
-            blind_spot::add_of_pass(&mut self.gaps, &self.baseline, run);
+            pass_gaps::add(&mut self.gaps, &self.baseline, run);
         }
         if let Some(evidence) = &mut self.baseline.evidence {
             evidence.add_schedule(
@@ -223,8 +223,7 @@ impl<'a> PairResult<'a> {
 
     pub(crate) fn gaps(&self, testbed: &TestbedFacts) -> Gaps {
         let mut gaps = self.gaps.clone();
-        gap::add_of_baseline(&mut gaps, &self.baseline, &testbed.background_tables);
-        blind_spot::add_of_baseline(&mut gaps, &self.baseline);
+        baseline_gaps::add(&mut gaps, &self.baseline, &testbed.background_tables);
         let missing = self.missing_schedules().into_iter().filter(|(_, count)| *count > 0);
         gaps.extend(missing.map(|(gap, _)| (gap, BTreeSet::new())));
         gaps

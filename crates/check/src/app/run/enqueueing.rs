@@ -1,18 +1,19 @@
 //! Whether an operation may have enqueued a job, so that an idle worker is suspicious.
 
-use crate::app::{model::step::Step, proxy::idle_log::IdleLog};
+use crate::app::{
+    model::{step::Step, word_lists},
+    proxy::idle_log::IdleLog,
+};
 
 /// The Redis commands with which queues add a job, apart from scripts.
 const PUSHES: [&str; 5] = ["LPUSH", "PUBLISH", "RPUSH", "XADD", "ZADD"];
-/// Parts of the names of queues' tables, which a worker with another backend does not poll.
-const TABLE_WORDS: [&str; 4] = ["job", "outbox", "queue", "task"];
 
 /// `polls` are the statements of the idle workers.
 pub(crate) fn may_enqueue(step: &Step, polls: &IdleLog) -> bool {
     let statement = &step.statement;
     let is_queue = |table: &String| {
         polls.0.values().any(|poll| poll.statement.tables.contains(table))
-            || statement.is_insert() && TABLE_WORDS.iter().any(|word| table.contains(word))
+            || statement.is_insert() && word_lists::QUEUES.has_part_of(table)
     };
     let writes_queue = statement.is_script()
         || statement.commands.iter().any(|(name, _)| PUSHES.contains(&name.as_str()))

@@ -21,7 +21,7 @@ use tokio::time::{self, Duration};
 
 use crate::{
     app::{
-        model::{clock, encoding},
+        model::{clock, encoding, word_lists},
         waits,
     },
     engine::{
@@ -34,11 +34,8 @@ use crate::{
 const SEED_MAX: usize = 256 << 20;
 const DATABASES: u8 = 16;
 
-/// A queue's sorted set with one of these words in its name holds jobs that have not run yet,
-const PENDING_WORDS: [&str; 5] = ["delayed", "retry", "schedule", "scheduled", "unacked"];
-/// and one with these holds others, whatever their scores.
-const DONE_WORDS: [&str; 7] =
-    ["completed", "dead", "failed", "finished", "marker", "started", "wip"];
+/// The key prefixes of RQ and BullMQ. Outside their delay queues, a future score is an expiry.
+const QUEUE_PREFIXES: [&str; 2] = ["rq:", "bull:"];
 /// The units of a score that is a time: seconds, milliseconds, and BullMQ's.
 const SCORES_PER_SECOND: [f64; 3] = [1.0, 1e3, 4_096e3];
 
@@ -259,13 +256,11 @@ impl RedisSeed {
             self.select(database).await?;
             for key in self.scan(["TYPE", "zset"]).await? {
                 let name = String::from_utf8_lossy(&key).into_owned();
-                let has_any = |words: &[&str]| {
-                    name.split(|it: char| !it.is_alphanumeric()).any(|word| words.contains(&word))
-                };
+
                 let mut count = redis::pipe();
-                if has_any(&PENDING_WORDS) {
+                if word_lists::DELAY_QUEUES.has_word_of(&name) {
                     count.cmd("ZCARD").arg(&key);
-                } else if has_any(&DONE_WORDS) {
+                } else if QUEUE_PREFIXES.iter().any(|prefix| name.starts_with(prefix)) {
                     continue;
                 } else {
                     for unit in SCORES_PER_SECOND {

@@ -39,13 +39,16 @@ pub(crate) enum DiffKind {
     },
 }
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
 pub(crate) struct Cell {
     pub column: String,
     /// The path inside a JSON value, such as `.items[0]`.
     pub path: String,
     pub value: String,
     pub serial_value: String,
+    /// Whether the serial runs store the time of the run there.
+    #[serde(skip)]
+    pub is_present_time: bool,
 }
 
 impl RecordDiff {

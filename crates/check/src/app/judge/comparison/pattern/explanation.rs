@@ -150,6 +150,7 @@ fn cells(item: Option<&Item>, record: Option<&Record>, matcher: &mut Matcher<'_>
             path,
             value,
             serial_value,
+            is_present_time: shape.is_present_time(),
         }));
     }
     matcher.undo(mark);

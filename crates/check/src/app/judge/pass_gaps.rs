@@ -5,7 +5,7 @@ use crate::{
     app::{
         judge::{
             baseline::Baseline,
-            comparison::pattern::{LooseCell, Uncompared},
+            comparison::pattern::LooseCell,
             gap::{self, Gap, Gaps},
             graph::{Dependency, DependencyKind, Graph},
             outcome::Run,
@@ -14,14 +14,14 @@ use crate::{
         },
         model::{statement::reply::Reply, step::Step, table},
     },
-    engine::{redis_command::KeyId, text::shorten},
+    engine::redis_command::KeyId,
 };
 
 /// A read with at most this many columns wants each of them.
 const NARROW_READ_MAX: usize = 3;
 
 /// Adds what the comparison could not see in a schedule that has passed.
-pub(crate) fn add_of_pass(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
+pub(crate) fn add(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
     let matching = baseline.references.matching(&run.outcome);
     if matching.is_empty() {
         return;
@@ -54,59 +54,6 @@ pub(crate) fn add_of_pass(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
         gap::add(gaps, Gap::UncomparedValue, ["a Redis key with a generated name".to_owned()]);
     }
     gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run, &reads, &writes));
-}
-
-/// Adds the values that the operations read and write, and in which any value would pass.
-pub(crate) fn add_of_baseline(gaps: &mut Gaps, baseline: &Baseline<'_>) {
-    let references = &baseline.references.all;
-    let cells = references.iter().flat_map(|reference| reference.pattern.uncompared());
-    gap::add(
-        gaps,
-        Gap::UncomparedValue,
-        cells.filter(|cell| is_read_and_written(baseline, cell)).map(|cell| cell.to_string()),
-    );
-    for reference in references {
-        let is_blind =
-            |key: &&KeyId| reference.key_pattern(key).is_some_and(|pattern| !pattern.is_compared());
-        let keys = reference.samples[0].keys.keys().filter(is_blind);
-        gap::add(
-            gaps,
-            Gap::UncomparedValue,
-            keys.filter(|key| baseline.has_fixed_name(key) && !is_lock(baseline, key))
-                .map(key_name),
-        );
-    }
-}
-
-fn is_read_and_written(baseline: &Baseline<'_>, cell: &Uncompared) -> bool {
-    let table = table::word(&cell.table);
-    let column = cell.column.to_lowercase();
-    let steps = baseline.serial.iter().flat_map(|run| &run.steps);
-    let mut uses = steps.filter(|step| step.statement.tables.contains(&table));
-    let is_assigned =
-        |step: &Step| step.statement.clauses.assignments.iter().any(|it| it.column == column);
-    let is_read = |step: &Step| match &step.reply {
-        Reply::Rows { columns, count: 1.., .. } => {
-            step.statement.facts.may_read(&column)
-                || columns.iter().any(|name| name.to_lowercase().ends_with(&column))
-        }
-        _ => false,
-    };
-    (cell.row.is_some() || uses.clone().any(is_assigned)) && uses.any(is_read)
-}
-
-/// Whether a key is claimed and never read, so that its value is only a token.
-fn is_lock(baseline: &Baseline<'_>, (_, key): &KeyId) -> bool {
-    let steps = baseline.serial.iter().flat_map(|run| &run.steps);
-    let mut uses = steps.filter(|step| step.statement.commands.iter().any(|(_, own)| own == key));
-    uses.all(|step| {
-        step.written_keys().next().is_some()
-            && (step.statement.is_redis_claim() || !step.has_effect())
-    })
-}
-
-pub(super) fn key_name((_, key): &KeyId) -> String {
-    format!("the Redis key {}", shorten(&String::from_utf8_lossy(key), 60))
 }
 
 /// The cells in which the `reads` and `writes` of a cycle could have left a wrong value that matches:
