@@ -5,10 +5,7 @@ use crate::{
         diagnosis::analysis::Diagnosis,
         judge::{comparison::record::Source, harm::Harm, outcome::Run},
         model::{
-            statement::{
-                parsed::Statement,
-                reply::{Conflict, Reply},
-            },
+            statement::{parsed::Statement, reply::Conflict},
             step::StepIndex,
         },
         project::{accepted::Fingerprint, cast::Cast},
@@ -69,18 +66,10 @@ fn without_ids(key: &str) -> String {
 fn error(run: &Run) -> Option<String> {
     let (role, error) = run.outcome.errors.last_key_value()?;
     let cause = run.steps_of(*role).rev().find_map(|step| match &step.reply {
-        Reply::Error { message, conflict: Some(Conflict::Constraint) } => {
-            Some(format!(" after a violation of {}", constraint(message)))
+        reply if reply.conflict() == Some(Conflict::Constraint) => {
+            Some(format!(" after a violation of {}", reply.constraint().unwrap_or("a constraint")))
         }
         reply => reply.conflict().map(|conflict| format!(" after {conflict}")),
     });
     Some(format!("{error}{}", cause.unwrap_or_default()))
-}
-
-/// The quoted name that follows the word `constraint`, or in MySQL `key`.
-fn constraint(message: &str) -> &str {
-    let rest = ["constraint \"", "CONSTRAINT `", "for key '"]
-        .iter()
-        .find_map(|start| Some(message.rsplit_once(start)?.1));
-    rest.and_then(|rest| rest.split(['"', '`', '\'']).next()).unwrap_or("a constraint")
 }

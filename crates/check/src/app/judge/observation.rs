@@ -18,9 +18,11 @@ use crate::{
             worker_names::WorkerNames,
         },
         model::{
+            exchange::Exchange,
             exit::Exit,
             history::{Ending, FinalState, History},
             ids::{Role, Slot},
+            rpc,
             statement::{
                 parsed::MESSAGE_COMMANDS,
                 reply::{Conflict, Reply},
@@ -99,7 +101,8 @@ impl Observer {
             if run.steps_of(role).any(is_conflict) {
                 outcome.contended.insert(role);
             }
-            if let Some(error) = unhandled_error(run, role, ending) {
+            let in_body = || rpc_error(run, role).filter(|_| !outcome.succeeded.contains(&role));
+            if let Some(error) = unhandled_error(run, role, ending).or_else(in_body) {
                 if contention::has_given_up_waiting(run, role) {
                     outcome.timed_out.insert(role);
                 } else {
@@ -184,6 +187,16 @@ fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledEr
     };
     let exception = stack_trace::uncaught_exception(&ending.stdout, &ending.stderr);
     exception.map(UnhandledError::Exception).or(signal.map(UnhandledError::Signal))
+}
+
+fn rpc_error(run: &Run, role: Role) -> Option<UnhandledError> {
+    let errors: Vec<Value> = run.exchanges_of(role).flat_map(Exchange::rpc_errors).collect();
+    let is_relayed =
+        |step: &Step| errors.iter().any(|error| step.reply.is_quoted_in(&error.to_string()));
+    if run.steps_of(role).any(is_relayed) {
+        return Some(UnhandledError::Relayed);
+    }
+    errors.iter().any(rpc::is_internal).then_some(UnhandledError::Internal)
 }
 
 /// Whether one of these keys is a lock that two actors tried to take.

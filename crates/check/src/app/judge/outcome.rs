@@ -31,6 +31,10 @@ use crate::{
 pub(crate) enum UnhandledError {
     #[strum(to_string = "HTTP 500")]
     ServerError,
+    #[strum(to_string = "the database's error in its response")]
+    Relayed,
+    #[strum(to_string = "an internal error in its response")]
+    Internal,
     #[strum(to_string = "a dropped connection")]
     Disconnect,
     #[strum(to_string = "signal {0}")]

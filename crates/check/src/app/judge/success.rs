@@ -90,6 +90,7 @@ impl Success {
                     .is_some_and(|ending| ending.exit.is_none_or(|exit| exit == Exit::Code(0)));
                 return has_exited_well && meets(rule, response);
             }
+            (_, Some(response)) if !response.rpc_errors().is_empty() => false,
             (Self::Ok, Some(response)) => response.is_ok(),
             (Self::Redirect(places), Some(response)) => {
                 place(response).is_some_and(|own| places.iter().any(|place| is_like(&own, place)))
@@ -123,6 +124,7 @@ pub(crate) fn is_replayed(
     };
     response.status == recorded.status
         && is_same_place
+        && (request.is_refused || response.rpc_errors().is_empty())
         && (has_effect(run, role, ignored) || run.has_job())
 }
 
@@ -281,6 +283,8 @@ mod tests {
             status: Some(302),
             location,
             is_dropped: false,
+            is_graphql: false,
+            sets_cookie: false,
             body: b"Thanks".to_vec(),
         }
     }

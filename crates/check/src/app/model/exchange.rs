@@ -3,7 +3,10 @@
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::{app::model::ids::Slot, engine::text::shorten};
+use crate::{
+    app::model::{ids::Slot, rpc},
+    engine::text::shorten,
+};
 
 /// How much of a response is kept. An error page with a stack trace is long.
 pub(crate) const BODY_MAX: usize = 512 << 10;
@@ -21,6 +24,11 @@ pub(crate) struct Exchange {
     pub location: Option<String>,
     /// Whether the application closed the connection instead of responding.
     pub is_dropped: bool,
+    #[serde(default)]
+    pub is_graphql: bool,
+    /// Whether the response sets a cookie, and does not only remove one.
+    #[serde(default)]
+    pub sets_cookie: bool,
     /// The start of the response's body.
     pub body: Vec<u8>,
 }
@@ -29,6 +37,11 @@ impl Exchange {
     /// Whether its status is 2xx.
     pub(crate) fn is_ok(&self) -> bool {
         matches!(self.status, Some(200..300))
+    }
+
+    /// The errors with which GraphQL or JSON-RPC has refused it.
+    pub(crate) fn rpc_errors(&self) -> Vec<Value> {
+        rpc::errors(&self.body, self.is_graphql)
     }
 
     /// For example, "POST /orders got 409: sold out".

@@ -22,6 +22,8 @@ pub(crate) struct RecordedRequest {
     /// The state right before it.
     pub checkpoint: CheckpointId,
     pub status: u16,
+    /// By its status, or by the errors in its body.
+    pub is_refused: bool,
     pub location: Option<String>,
 }
 

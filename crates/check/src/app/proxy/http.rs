@@ -1,6 +1,6 @@
 //! Relays an operation's HTTP requests to its application, to see their statuses and replies.
 
-use std::{error::Error, io, net::SocketAddr};
+use std::{error::Error, io, net::SocketAddr, sync::Arc};
 
 use http_body_util::BodyExt;
 use hyper::{
@@ -13,6 +13,7 @@ use hyper::{
     upgrade::{self, OnUpgrade},
 };
 use hyper_util::rt::TokioIo;
+use parking_lot::Mutex;
 use tokio::{io::copy_bidirectional, net::TcpStream};
 
 use crate::{
@@ -21,6 +22,7 @@ use crate::{
             clock,
             exchange::{BODY_MAX, Exchange},
             ids::Slot,
+            rpc,
         },
         project::secrets::index::Priority,
         proxy::{gate::Gate, secret_scan, session::Session},
@@ -113,6 +115,11 @@ where
     let is_upgrade = headers.contains_key(header::UPGRADE);
     add_cookies(&gate, slot, &path, headers);
     gate.secrets().add_request(request.uri(), request.headers(), &[], Priority::Low);
+    let has_graphql_type = |headers: &HeaderMap| {
+        texts(headers, header::CONTENT_TYPE).any(|name| name.starts_with("application/graphql"))
+    };
+    let is_graphql = has_graphql_type(request.headers())
+        || request.uri().query().is_some_and(|query| rpc::is_graphql(query.as_bytes()));
     let line = shorten(&format!("{} {}", request.method(), request.uri()), 200);
     let exchange = Exchange {
         slot,
@@ -120,17 +127,29 @@ where
         status: None,
         location: None,
         is_dropped: false,
+        is_graphql,
+        sets_cookie: false,
         body: Vec::new(),
     };
     // A handshake says nothing about the operation, so its command's output is compared instead.
     let ticket = if is_upgrade { None } else { gate.begin_exchange(exchange) };
-    let response = exchange_with(app, request)
+    let sent = Arc::new(Mutex::new(Vec::new()));
+    let copy = Arc::clone(&sent);
+    let keep_start = move |frame: &Frame<Bytes>| {
+        let data = frame.data_ref().map_or(&[][..], |it| it);
+        let start = &mut *copy.lock();
+        start.extend_from_slice(&data[..data.len().min(rpc::REQUEST_MAX - start.len())]);
+    };
+    let response = exchange_with(app, request.map(|body| body.inspect_frame(keep_start)))
         .await
         .inspect_err(|_| gate.update_exchange(ticket, |exchange| exchange.is_dropped = true))?;
     gate.update_exchange(ticket, |exchange| {
         let location = response.headers().get(header::LOCATION);
         exchange.location =
             location.map(|value| String::from_utf8_lossy(value.as_bytes()).into_owned());
+        exchange.is_graphql |=
+            has_graphql_type(response.headers()) || rpc::is_graphql(&sent.lock());
+        exchange.sets_cookie = texts(response.headers(), header::SET_COOKIE).any(is_new_cookie);
         exchange.status = Some(response.status().as_u16());
     });
     gate.update_cookies(slot, |jar| {
@@ -146,6 +165,18 @@ where
         frame
     };
     Ok(response.map(|body| body.map_frame(keep)))
+}
+
+fn is_new_cookie(header: &str) -> bool {
+    cookie::Cookie::parse(header).is_ok_and(|cookie| {
+        let has_passed = || {
+            cookie
+                .expires_datetime()
+                .is_some_and(|at| (at.unix_timestamp() as f64) < clock::unix_now())
+        };
+        let is_expired = cookie.max_age().map_or_else(has_passed, |age| !age.is_positive());
+        !is_expired && !cookie.value_trimmed().is_empty()
+    })
 }
 
 fn add_cookies(gate: &Gate, slot: Slot, path: &str, headers: &mut HeaderMap) {

@@ -56,6 +56,7 @@ impl Observed {
     ) -> Self {
         if let Some(exchange) = run.exchanges.first() {
             request.status = exchange.status.unwrap_or_default();
+            request.is_refused = request.status >= 400 || !exchange.rpc_errors().is_empty();
             request.location.clone_from(&exchange.location);
         }
         let late = run.steps.iter().filter(|step| step.follows_response && step.has_effect());
@@ -174,7 +175,7 @@ impl Selection {
             || only.iter().any(|route| route.split(" #").next() == Some(&request.route));
         if !*writes {
             let has_room = self.effectless_routes.len() < LEFT_OUT_MAX;
-            if is_wanted && has_room && !request.method.is_safe() && request.status < 400 {
+            if is_wanted && has_room && !request.method.is_safe() && !request.is_refused {
                 self.effectless_routes.insert(request.route.clone());
             }
             self.idle_signatures.insert(signature);
@@ -249,11 +250,12 @@ impl Selection {
         self.body_bytes += request.body.len();
         // It came second, and may have been refused. In the state before both, it gets the first one's response.
         let response = if route == first.request.route { &first.request } else { &request };
-        let (status, location) = (response.status, response.location.clone());
+        let RecordedRequest { status, is_refused, location, .. } = response.clone();
         first.partner = Some(RecordedRequest {
             route,
             checkpoint: first.request.checkpoint,
             status,
+            is_refused,
             location,
             ..request
         });

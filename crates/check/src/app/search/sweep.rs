@@ -154,7 +154,8 @@ pub(super) fn operations(selection: &Selection) -> Vec<Operation> {
         .map(|request| (format!("{} of buyer 2", request.route), request));
     let operation = |(name, request): (String, &RecordedRequest)| Operation {
         // A request may change something although it is refused, as a failed login does.
-        success: (request.status >= 400)
+        success: request
+            .is_refused
             .then(|| SuccessRule { status: Some(request.status), ..SuccessRule::default() }),
         ..Operation::new(Some(name), Action::Recorded(request.clone()))
     };

@@ -63,6 +63,23 @@ impl Reply {
         }
     }
 
+    /// The quoted name that follows the word `constraint` in an error, or in MySQL `key`.
+    pub(crate) fn constraint(&self) -> Option<&str> {
+        let Self::Error { message, .. } = self else { return None };
+        let starts = ["constraint \"", "CONSTRAINT `", "for key '"];
+        let (_, rest) = starts.iter().find_map(|start| message.rsplit_once(start))?;
+        rest.split(['"', '`', '\'']).next()
+    }
+
+    /// Whether a text repeats the first words of this error. Drivers differ in codes and quotes.
+    pub(crate) fn is_quoted_in(&self, text: &str) -> bool {
+        let Self::Error { message, .. } = self else { return false };
+        let letters = |text: &str| text.replace(|it: char| !it.is_alphabetic(), "");
+        let words = message.split(' ').skip_while(|word| word.contains(char::is_numeric));
+        let start = letters(&words.take(4).collect::<String>());
+        !start.is_empty() && letters(text).contains(&start)
+    }
+
     /// Whether it says that nothing was found, written or granted.
     pub(crate) fn is_empty(&self) -> bool {
         let is_nothing = |it: &str| ["", "0", "'f'", "nil", "false", "NULL"].contains(&it);
