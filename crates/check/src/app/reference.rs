@@ -191,9 +191,18 @@ fn verdict(verdict: Verdict) -> Vec<String> {
             "An idempotent operation reported success after a database error, and did none of its work."
         }
         Verdict::Error => {
-            "An operation ended with a 500, a stack trace or a crash that no serial run has."
+            "An operation ended with a 500, a stack trace or a crash that no serial run has. In GraphQL and JSON-RPC, an internal error or a database error counts as a 500."
         }
         Verdict::Procedure => "A stored procedure commits on its own, so it cannot be paused.",
+        Verdict::Constraint => {
+            "A violated constraint failed an operation that succeeds in every serial order, and the response was no 409."
+        }
+        Verdict::DoubleDelete => {
+            "Both operations only deleted the same rows, and got an empty 2xx response without a new cookie. One at a time, the second is refused. That is harmful for a one-time code."
+        }
+        Verdict::InsertOrder => {
+            "Two `INSERT … VALUES` list the same unique keys in opposite orders, so they can deadlock."
+        }
         Verdict::Reply => "The data is right, but a response matches no serial run.",
         Verdict::Cache => {
             "A Redis value matches no serial run. That includes a lost update in Redis."

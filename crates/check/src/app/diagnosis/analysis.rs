@@ -63,7 +63,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     let has_cycles = !run.plan.pauses.is_empty() && harm.verdict != Verdict::Deadlock;
     let cycles = if has_cycles { ranking::cycles(failed) } else { Vec::new() };
     let (anomaly, explanation) = anomalies::detect(failed, cycles.first().copied()).unzip();
-    let cycle = cycles.first().filter(|_| !explanation.as_ref().is_some_and(|it| it.is_abort));
+    let cycle = cycles.first().filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
     let (culprits, mut steps) = match &explanation {
         Some(it) => (it.culprits.clone(), it.culprits.iter().chain(&it.context).copied().collect()),
         None => unexplained(failed, baseline),

@@ -114,6 +114,7 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::MissingRetry, InRun(&[Verdict::Error], deadlock::missing_retry)),
     (Anomaly::CheckThenAct, InRun(&[Verdict::Error], failures::duplicate_object)),
     (Anomaly::ExpiredLock, InRun(&[Verdict::LeaseExpired], locks::expired)),
+    (Anomaly::LockOrder, InRun(&[Verdict::InsertOrder], deadlock::opposite_inserts)),
     (Anomaly::GapLock, InDeadlock(deadlock::gap_lock)),
     (Anomaly::LockUpgrade, InDeadlock(deadlock::lock_upgrade)),
     (Anomaly::LockOrder, InDeadlock(deadlock::lock_order)),

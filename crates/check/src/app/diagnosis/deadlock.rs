@@ -150,5 +150,12 @@ pub(super) fn missing_retry(FailedRun { timeline, .. }: FailedRun<'_>) -> Option
     let steps = [first.unwrap_or(failure), failure];
     let twins = steps.iter().filter_map(|step| timeline.twin(*step));
     let explanation = Explanation::new(cause, Advice::RetryTransaction).at(&steps).beside(twins);
-    (is_fatal && !has_retried).then_some(Explanation { is_abort: true, ..explanation })
+    (is_fatal && !has_retried).then_some(Explanation { hides_cycle: true, ..explanation })
+}
+
+pub(super) fn opposite_inserts(run: FailedRun<'_>) -> Option<Explanation> {
+    let cause = "Each insert locks its rows in the order of its `VALUES`.";
+    let explanation =
+        Explanation::new(cause, Advice::SortRows).at(&run.timeline.run.opposite_inserts()?);
+    Some(Explanation { hides_cycle: true, ..explanation })
 }

@@ -51,6 +51,7 @@ pub(crate) enum Advice {
     RowLockForLease,
     Sequence,
     SortLocks,
+    SortRows,
     StopAfterViolation,
     Upsert,
     UseRedisReply,
@@ -128,8 +129,8 @@ pub(crate) struct Explanation {
     pub context: Vec<StepIndex>,
     /// In the order in which they are tried.
     pub candidates: Vec<Candidate>,
-    /// Whether the database undid the conflicting write, so that no cycle shows the cause.
-    pub(super) is_abort: bool,
+    /// Whether the cause is an abort or a wait, which no cycle of reads and writes shows.
+    pub(super) hides_cycle: bool,
 }
 
 impl Explanation {
@@ -140,7 +141,7 @@ impl Explanation {
             culprits: Vec::new(),
             context: Vec::new(),
             candidates: Vec::new(),
-            is_abort: false,
+            hides_cycle: false,
         }
     }
 

@@ -31,7 +31,7 @@ pub(super) fn duplicate_object(FailedRun { timeline, .. }: FailedRun<'_>) -> Opt
         timeline.actor(failed)
     );
     let explanation = Explanation::new(cause, Advice::AdvisoryLock).at(&[failed]).beside([first]);
-    Some(Explanation { is_abort: true, ..explanation })
+    Some(Explanation { hides_cycle: true, ..explanation })
 }
 
 /// An operation commits a write, and is refused by a later statement.

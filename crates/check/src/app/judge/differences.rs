@@ -37,6 +37,10 @@ pub(super) enum Difference {
     /// The operation ended with an unhandled error.
     Error(Role),
     Deadlock,
+    /// A violated constraint failed an operation that succeeds in every serial order.
+    Constraint(Role),
+    /// Two inserts lock the same keys in opposite orders. No pause is possible inside a statement.
+    InsertOrder,
     /// In the response of an operation that succeeded.
     Reply(RecordDiff),
     /// In the value of a Redis key.
@@ -53,7 +57,7 @@ pub(super) enum Difference {
 
 pub(super) fn list(run: &Run, reference: &Reference, baseline: &Baseline<'_>) -> Vec<Difference> {
     let mut differences = in_records(&run.outcome, reference);
-    differences.extend(in_endings(run, reference));
+    differences.extend(in_endings(run, reference, &baseline.references));
     differences.extend(in_keys(&run.outcome, reference, &baseline.references));
     differences.extend(in_messages(&run.outcome, reference));
     differences.extend(run.outcome.violation.is_some().then_some(Difference::Invariant));
@@ -80,7 +84,7 @@ fn in_records(outcome: &Outcome, Reference { pattern, .. }: &Reference) -> Vec<D
     }
 }
 
-fn in_endings(run: &Run, reference: &Reference) -> Vec<Difference> {
+fn in_endings(run: &Run, reference: &Reference, references: &References) -> Vec<Difference> {
     let Outcome { succeeded, refusals, errors, timed_out, has_deadlock, .. } = &run.outcome;
     let new_successes = succeeded.difference(reference.succeeded());
     let mut differences: Vec<_> = new_successes.copied().map(Difference::Success).collect();
@@ -89,9 +93,14 @@ fn in_endings(run: &Run, reference: &Reference) -> Vec<Difference> {
             Some(serial) => (serial != refusal).then_some(Difference::Refusal),
             None => Some(Difference::Failure(*role)),
         });
+        let mut orders = references.all.iter().filter(|order| order.is_complete());
+        if run.fatal_violation(*role).is_some() && orders.all(|it| it.succeeded().contains(role)) {
+            differences.push(Difference::Constraint(*role));
+        }
     }
     differences.extend(errors.keys().chain(timed_out).copied().map(Difference::Error));
     differences.extend(has_deadlock.then_some(Difference::Deadlock));
+    differences.extend(run.opposite_inserts().map(|_| Difference::InsertOrder));
     differences
 }
 

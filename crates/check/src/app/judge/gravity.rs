@@ -31,7 +31,9 @@ pub(crate) enum Tier {
 impl Tier {
     pub(crate) fn of(harm: &Harm) -> Self {
         match harm.verdict {
-            Verdict::Error | Verdict::Deadlock => Self::Error,
+            Verdict::Error | Verdict::Deadlock | Verdict::Constraint | Verdict::InsertOrder => {
+                Self::Error
+            }
             Verdict::Invariant => Self::Data,
             _ if harm.differences.iter().all(|difference| difference.source == Source::Reply) => {
                 Self::Answer

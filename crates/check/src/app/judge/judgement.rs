@@ -24,7 +24,10 @@ use crate::{
             success,
             tolerances::{Comparison, Excuse, Reruns, TOLERANCES},
         },
-        model::{ids::Role, plan::Experiment, step::Step, verdict::Verdict},
+        model::{
+            exchange::Exchange, ids::Role, plan::Experiment, statement::sql_facts::Verb,
+            step::Step, verdict::Verdict,
+        },
     },
     engine::redis_command::KeyId,
 };
@@ -138,6 +141,8 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         Difference::Invariant => Consequence::Harm(Verdict::Invariant, None),
         Difference::Deadlock => Consequence::Harm(Verdict::Deadlock, None),
         Difference::Error(_) => Consequence::Harm(Verdict::Error, None),
+        Difference::Constraint(_) => Consequence::Harm(Verdict::Constraint, None),
+        Difference::InsertOrder => Consequence::Harm(Verdict::InsertOrder, None),
         Difference::Reply(diff) => Consequence::Harm(Verdict::Reply, Some(diff)),
         Difference::KeyValue(diff) => Consequence::Harm(Verdict::Cache, Some(diff)),
         Difference::ExtraKey(key) => key_gap(&key, "which no serial run with these rows leaves"),
@@ -152,6 +157,7 @@ fn data_verdict(comparison: &Comparison<'_>) -> Verdict {
     let outcome = &comparison.run.outcome;
     match comparison.experiment {
         Experiment::Interleave if outcome.has_expired_lease => Verdict::LeaseExpired,
+        Experiment::Interleave if is_double_delete(comparison) => Verdict::DoubleDelete,
         Experiment::Interleave if outcome.succeeded.len() == 2 => Verdict::Race,
         Experiment::Interleave => Verdict::Leftover,
         Experiment::Retry(Some(_)) if only_unkeyed_calls_differ(comparison) => Verdict::Repeat,
@@ -159,6 +165,23 @@ fn data_verdict(comparison: &Comparison<'_>) -> Verdict {
         Experiment::FailedWrite if has_done_some_work(comparison) => Verdict::PartialLoss,
         Experiment::FailedWrite => Verdict::LostEvent,
     }
+}
+
+/// Both only delete the same rows, and the second success grants nothing that its response shows.
+fn is_double_delete(Comparison { run, reference, .. }: &Comparison<'_>) -> bool {
+    let grants_nothing = |role: Role| {
+        let is_empty =
+            |it: &Exchange| it.is_ok() && it.body.trim_ascii().is_empty() && !it.sets_cookie;
+        run.exchanges_of(role).next().is_some() && run.exchanges_of(role).all(is_empty)
+    };
+    let mut writes = run.steps.iter().filter(|step| !step.is_poll && step.has_effect());
+    let finds_row_gone =
+        |step: &Step| step.statement.facts.verb == Verb::Delete && step.is_void_write();
+    run.outcome.succeeded.len() == 2
+        && Role::OPERATIONS.into_iter().all(grants_nothing)
+        && run.steps.iter().any(finds_row_gone)
+        && writes.all(|step| step.statement.facts.verb == Verb::Delete)
+        && reference.pattern.matches(run.outcome.sample(), false)
 }
 
 /// After a fault, no code can prevent both the loss and the repetition of such a call.

@@ -92,6 +92,11 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
     },
     Tolerance {
         excuse: None,
+        reason: "an operation answered a violated constraint with 409",
+        admits: is_reported_conflict,
+    },
+    Tolerance {
+        excuse: None,
         reason: "a Redis key has a generated name, or only a queue's library writes it",
         admits: is_generated_key,
     },
@@ -181,6 +186,11 @@ fn is_serial_error(comparison: &Comparison<'_>, difference: &Difference) -> bool
     let Difference::Error(role) = difference else { return false };
     let error = comparison.run.outcome.errors.get(role);
     error.is_some_and(|error| comparison.baseline.references.errors.contains(error))
+}
+
+fn is_reported_conflict(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Difference::Constraint(role) = difference else { return false };
+    comparison.run.exchanges_of(*role).any(|exchange| exchange.status == Some(409))
 }
 
 fn is_generated_key(comparison: &Comparison<'_>, difference: &Difference) -> bool {

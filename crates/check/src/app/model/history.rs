@@ -215,6 +215,38 @@ impl History {
             .any(|(name, own)| own == key && MESSAGE_COMMANDS.contains(&name.as_str()))
     }
 
+    /// Two inserts of concurrent actors that list the same unique keys in opposite orders, and that no
+    /// common lock keeps apart.
+    pub(crate) fn opposite_inserts(&self) -> Option<[StepIndex; 2]> {
+        let has_keys = |index: &StepIndex| !self.steps[*index].statement.inserted_keys.is_empty();
+        let inserts = Vec::from_iter(self.answered().filter(has_keys));
+        let locks = |insert: StepIndex| {
+            let Step { session, transaction, .. } = self.steps[insert];
+            let is_held = |step: &&Step| match step.transaction {
+                Some(own) => {
+                    Some(own) == transaction
+                        && step.statement.kind == Kind::Write
+                        && !step.statement.is_insert()
+                }
+                None => {
+                    step.session == session
+                        && step.statement.is_locking()
+                        && step.statement.tables.is_empty()
+                }
+            };
+            let held = self.steps[..insert.0].iter().filter(is_held).map(|step| &step.statement);
+            BTreeSet::from_iter(held.map(|lock| (lock.label(), &lock.clauses.values)))
+        };
+        let may_deadlock = |pair: &[StepIndex; 2]| {
+            let [one, other] = pair.map(|index| &self.steps[index]);
+            one.slot != other.slot
+                && one.statement.has_opposite_keys(&other.statement)
+                && locks(pair[0]).is_disjoint(&locks(pair[1]))
+        };
+        let mut pairs = inserts.iter().flat_map(|one| inserts.iter().map(|other| [*one, *other]));
+        pairs.find(may_deadlock).filter(|_| !self.plan.pauses.is_empty())
+    }
+
     pub(crate) fn has_stalled(&self) -> bool {
         self.events.iter().any(|event| matches!(event, Event::Stalled(_)))
     }

@@ -3,7 +3,7 @@
 use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 
-/// The worst comes first.
+/// The worst comes first. Those after `Procedure` are no failures.
 #[derive(
     Debug,
     Clone,
@@ -29,6 +29,9 @@ pub(crate) enum Verdict {
     LostEvent,
     Error,
     Procedure,
+    Constraint,
+    DoubleDelete,
+    InsertOrder,
     Reply,
     Cache,
     Repeat,
@@ -48,6 +51,11 @@ pub(crate) enum Severity {
 }
 
 impl Verdict {
+    /// Whether allowing or accepting this verdict covers `other`. A double delete is a kind of race.
+    pub(crate) fn includes(self, other: Self) -> bool {
+        self == other || (self, other) == (Self::Race, Self::DoubleDelete)
+    }
+
     /// Whether `other` needs no finding of its own in a run with this verdict. Wrong rows do not hide
     /// an error, because the user may allow or accept only them.
     pub(crate) fn subsumes(self, other: Self) -> bool {
@@ -55,7 +63,7 @@ impl Verdict {
             Self::Invariant => matches!(self, Self::Race | Self::LeaseExpired | Self::Retry),
             Self::Leftover => self == Self::Invariant,
             Self::Error => self == Self::Deadlock,
-            Self::Reply | Self::Cache => !matches!(self, Self::Reply | Self::Cache),
+            Self::Constraint | Self::InsertOrder | Self::Reply | Self::Cache => self <= Self::Error,
             _ => false,
         }
     }
@@ -63,10 +71,10 @@ impl Verdict {
     pub(crate) fn severity(self, is_strict: bool, allowed: &[Self]) -> Severity {
         let usual = match self {
             Self::Order => Severity::Note,
-            Self::Reply | Self::Cache | Self::Repeat | Self::PartialLoss => Severity::Warning,
+            _ if self > Self::Procedure => Severity::Warning,
             _ => Severity::Failure,
         };
-        match (allowed.contains(&self), is_strict) {
+        match (allowed.iter().any(|verdict| verdict.includes(self)), is_strict) {
             (true, _) => usual.max(Severity::Warning),
             (false, true) => Severity::Failure,
             (false, false) => usual,

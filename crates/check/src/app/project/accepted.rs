@@ -39,8 +39,8 @@ pub(crate) struct Fingerprint {
 impl Fingerprint {
     /// Whether `other` is this finding, and has not grown.
     pub(crate) fn covers(&self, other: &Self) -> bool {
-        (&self.operations, self.verdict, &self.error)
-            == (&other.operations, other.verdict, &other.error)
+        (&self.operations, &self.error) == (&other.operations, &other.error)
+            && self.verdict.includes(other.verdict)
             && other.differences.is_subset(&self.differences)
             && (other.statements == self.statements
                 || other.alternatives.contains(&self.statements))

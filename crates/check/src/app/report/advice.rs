@@ -210,11 +210,11 @@ fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
 /// operations refuse each other without concurrency.
 fn guide(verdict: Verdict, anomaly: Option<Anomaly>, is_exclusive: bool) -> Option<&'static str> {
     Some(match (verdict, anomaly) {
-        (Verdict::Deadlock, _) => "docs/symptoms.md#deadlock-detected",
+        (Verdict::Deadlock | Verdict::InsertOrder, _) => "docs/symptoms.md#deadlock-detected",
         (_, Some(Anomaly::MissingRetry)) => "docs/transactions.md#isolation-levels",
         (Verdict::Retry | Verdict::LostEvent, _) => "docs/symptoms.md#a-webhook-arrives-twice",
         (_, Some(Anomaly::JobBeforeCommit)) => "docs/symptoms.md#a-job-cannot-find-its-row",
-        (Verdict::Error, Some(Anomaly::MissingRow)) => {
+        (Verdict::Error | Verdict::Constraint, Some(Anomaly::MissingRow)) => {
             "docs/symptoms.md#a-500-from-a-unique-constraint"
         }
         (_, Some(Anomaly::LostUpdate | Anomaly::CheckThenAct)) if is_exclusive => {

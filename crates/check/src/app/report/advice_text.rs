@@ -111,6 +111,9 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         Advice::Sequence => {
             "Take the value from a sequence, or from a counter row that one `UPDATE` increments."
         }
+        Advice::SortRows => {
+            &format!("Sort the rows by their unique key before you insert them. {RETRY}")
+        }
         Advice::SortLocks => {
             &format!("Take them in one order everywhere, for example sorted by id. {RETRY}")
         }

@@ -214,6 +214,29 @@ pub(super) fn title(
                 first.unwrap_or_default()
             ),
         ),
+        Verdict::Constraint => {
+            let violation = |role| Some((role, run.fatal_violation(role)?.constraint()));
+            let (role, constraint) = Role::OPERATIONS.into_iter().find_map(violation).unzip();
+            let constraint = constraint.flatten().unwrap_or("a constraint");
+            (
+                "Constraint",
+                format!(
+                    "{} failed after a violation of {constraint}, but succeeds in every serial order",
+                    name(role)
+                ),
+            )
+        }
+        Verdict::DoubleDelete => (
+            "Double delete",
+            format!(
+                "{both}. The data is right. This is harmful if the deleted row is a one-time code"
+            ),
+        ),
+        Verdict::InsertOrder => (
+            "Insert order",
+            "two inserts list the same unique keys in opposite orders, and can deadlock under load"
+                .to_owned(),
+        ),
         Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
         Verdict::Reply => ("Reply", first.unwrap_or_default()),
         Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),

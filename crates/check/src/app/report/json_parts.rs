@@ -96,6 +96,11 @@ fn claim(verdict: Verdict) -> String {
         Verdict::Retry => "an operation that runs twice leaves the result of one run",
         Verdict::Error => "no operation ends with an error that no serial run has",
         Verdict::Procedure => "every round trip can be paused",
+        Verdict::Constraint => {
+            "no constraint fails an operation that succeeds in every serial order"
+        }
+        Verdict::DoubleDelete => "only one of two deletes of a row succeeds",
+        Verdict::InsertOrder => "inserts list their unique keys in one order",
         Verdict::Reply => "the replies are those of a serial run",
         Verdict::Cache => "the Redis values are those of a serial run",
         Verdict::Repeat => "a retry neither repeats nor loses an email or a call",

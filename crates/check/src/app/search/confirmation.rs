@@ -78,7 +78,7 @@ pub(super) async fn investigate(
         return Ok(());
     }
     let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
-    if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::Invariant)
+    if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::InsertOrder | Verdict::Invariant)
         && !is_lost_insert(baseline, &suspect, run)
     {
         let is_suspect = |baseline: &Baseline<'_>| worst(baseline).is_some();
@@ -121,7 +121,7 @@ pub(super) async fn investigate(
 /// Whether an error follows a violated constraint, although the operation had looked for the row
 /// that the other one then wrote. Neither a clock nor chance explains that.
 fn is_lost_insert(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {
-    harm.verdict == Verdict::Error
+    matches!(harm.verdict, Verdict::Error | Verdict::Constraint)
         && run.conflicts().contains(&Conflict::Constraint)
         && analysis::diagnose(harm, run, baseline).anomaly == Some(Anomaly::MissingRow)
 }

@@ -25,6 +25,9 @@ pub(crate) struct Catalog {
     /// The deferrable triggers of each table, quoted for SQL.
     #[serde(default)]
     pub deferred: BTreeMap<String, BTreeSet<String>>,
+    /// The unique indexes of each table, as the number and the name of each column: `1:shop,3:sku`.
+    #[serde(default)]
+    pub unique: BTreeMap<String, BTreeSet<String>>,
     /// The tables whose changes a foreign key may cascade.
     pub cascading: BTreeSet<String>,
     /// The tables that a foreign key connects with each table, in either direction.
@@ -45,6 +48,7 @@ impl Catalog {
             "notifying" => drop(self.notifying.insert(name)),
             "triggered" => drop(self.triggered.insert(name)),
             "deferred" => drop(self.deferred.entry(name).or_default().insert(other.to_owned())),
+            "unique" => drop(self.unique.entry(name).or_default().insert(other.to_owned())),
             "cascading" => drop(self.cascading.insert(name)),
             _ => {
                 let other = other.to_lowercase();

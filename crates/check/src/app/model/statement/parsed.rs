@@ -1,6 +1,6 @@
 //! An SQL statement, a Redis command or an outside call, as far as the search needs to understand it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 
@@ -91,6 +91,8 @@ pub(crate) struct Statement {
     /// The table that it changes.
     pub target: Option<String>,
     pub clauses: Clauses,
+    /// If it inserts several rows: for each unique index, the key of each row.
+    pub inserted_keys: BTreeMap<String, Vec<Vec<String>>>,
     /// The Redis commands that it runs, each with its first key.
     pub commands: Vec<(String, Vec<u8>)>,
     pub script_hash: Option<String>,
@@ -219,6 +221,14 @@ impl Statement {
         let may_notify =
             calls.chain(&statement.target).any(|name| catalog.notifying.contains(name));
         statement.may_notify = may_notify;
+        let indexes = statement.target.as_ref().and_then(|table| catalog.unique.get(table));
+        if let Some(((sql, (_, parameters)), indexes)) =
+            main.zip(indexes).filter(|_| statement.is_insert())
+        {
+            let keys =
+                indexes.iter().map(|index| (index.clone(), sql.inserted_keys(index, parameters)));
+            statement.inserted_keys = keys.filter(|(_, keys)| keys.len() > 1).collect();
+        }
         statement.footprint = statement.sql_footprint(&parts, catalog);
         statement.footprint.is_unknown |= parsed.iter().any(|it| it.is_truncated);
         let is_target = |word: &&Word| statement.target.as_ref() == Some(&word.name);
@@ -344,6 +354,16 @@ impl Statement {
 
     pub(crate) fn is_insert(&self) -> bool {
         self.facts.verb == Verb::Insert
+    }
+
+    /// Whether both insert two of the same keys, each in another order.
+    pub(crate) fn has_opposite_keys(&self, other: &Self) -> bool {
+        self.target == other.target
+            && self.inserted_keys.iter().any(|(index, own)| {
+                let keys = other.inserted_keys.get(index).into_iter().flatten();
+                let positions: BTreeMap<_, usize> = keys.zip(0..).collect();
+                !own.iter().filter_map(|key| positions.get(key)).is_sorted()
+            })
     }
 
     /// The name of an outside call, as `--ignore` takes it.
@@ -479,6 +499,28 @@ mod tests {
             ("BEGIN; DELETE FROM products; COMMIT", Kind::Write),
         ] {
             assert_eq!(statement(text).kind, kind, "{text}");
+        }
+    }
+
+    #[test]
+    fn only_unique_keys_are_in_opposite_order() {
+        let mut catalog = Catalog { tables: ["tags".to_owned()].into(), ..Catalog::default() };
+        catalog.add("unique", "tags", "2:name,3:site");
+        let insert = |rest: &str| {
+            let query = (format!("INSERT INTO tags {rest}"), vec!["'b'".to_owned()]);
+            Statement::sql(&[query], Dialect::Postgres, &catalog)
+        };
+        let first = insert(
+            "VALUES (1, 'a', 7), (2, 'b', 7), (3, 'a', 7) ON CONFLICT (name, site) DO NOTHING",
+        );
+        for (rest, expected) in [
+            ("VALUES (f(1, 2), 'b', 7), (DEFAULT, 'c', 7), (3, 'a', 7)", true),
+            ("AS t (\"site\", name) VALUES (7, $1::text), (7, 'a') RETURNING id", true),
+            ("VALUES (2, 'a', 7), (1, 'b', 7)", false),
+            ("VALUES (1, 'b', 8), (2, 'a', 8)", false),
+            ("(name) VALUES ('b'), ('a')", false),
+        ] {
+            assert_eq!(first.has_opposite_keys(&insert(rest)), expected, "{rest}");
         }
     }
 

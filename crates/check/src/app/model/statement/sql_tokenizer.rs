@@ -223,6 +223,30 @@ impl<'a> Sql<'a> {
         }
     }
 
+    /// The distinct values that the rows of `INSERT … VALUES` have in a unique index of the catalog.
+    pub(super) fn inserted_keys(&self, index: &str, parameters: &[String]) -> Vec<Vec<String>> {
+        let insert = after(&self.tokens, "into");
+        let names = Vec::from_iter(items(after(until(insert, &["values"]), "(")));
+        let key = |row: &[Token<'_>]| -> Option<Vec<String>> {
+            let cell = |column: &str| {
+                let (number, name) = column.split_once(':')?;
+                let is_named = |token: &Token<'_>| token.text.eq_ignore_ascii_case(name);
+                let position = match names[..] {
+                    [[]] => number.parse::<usize>().ok()?.checked_sub(1)?,
+                    _ => names.iter().position(|tokens| tokens.iter().any(is_named))?,
+                };
+                items(after(row, "("))
+                    .nth(position)?
+                    .iter()
+                    .find_map(|token| token.value(parameters))
+            };
+            index.split(',').map(cell).collect()
+        };
+        let rows = items(until(after(insert, "values"), &["on", "returning"]));
+        let mut seen = BTreeSet::new();
+        rows.filter_map(key).filter(|key| seen.insert(key.clone())).collect()
+    }
+
     /// The words of each statement.
     pub(super) fn words(&self) -> Vec<Vec<Word>> {
         let statements = self.tokens.split(|token| token.is(";")).filter(|it| !it.is_empty());
@@ -325,16 +349,21 @@ fn until<'a, 'b>(tokens: &'a [Token<'b>], keywords: &[&str]) -> &'a [Token<'b>] 
     &tokens[..end.unwrap_or(tokens.len())]
 }
 
+/// Splits a list at the commas that are outside of parentheses.
+fn items<'a, 'b>(list: &'a [Token<'b>]) -> impl Iterator<Item = &'a [Token<'b>]> {
+    let mut depth = 0;
+    list.split(move |token| {
+        depth += i32::from(token.is("(")) - i32::from(token.is(")"));
+        depth == 0 && token.is(",")
+    })
+}
+
 fn assignments(tokens: &[Token<'_>]) -> Vec<Assignment> {
     let list = match after(tokens, "set") {
         [] => after(after(tokens, "duplicate"), "update"),
         list => list,
     };
-    let mut depth = 0;
-    let terms = until(list, &["where", "returning"]).split(|token| {
-        depth += i32::from(token.is("(")) - i32::from(token.is(")"));
-        depth == 0 && token.is(",")
-    });
+    let terms = items(until(list, &["where", "returning"]));
     let assignment = |term: &[Token<'_>]| {
         let (name, value) = term.split_at(term.iter().position(|token| token.is("="))?);
         let column = name.last()?.text;

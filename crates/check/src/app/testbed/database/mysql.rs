@@ -85,6 +85,12 @@ const QUERIES: Queries = Queries {
         WHERE LOWER(routine_definition) REGEXP '(?s)(update|delete) .*(update|delete) '
           AND routine_schema",
         in_scope!(),
+        "; SELECT 'unique', table_name, GROUP_CONCAT(c.ordinal_position, ':', column_name)
+         FROM information_schema.statistics
+         JOIN information_schema.columns c USING (table_schema, table_name, column_name)
+         WHERE non_unique = 0 AND table_schema",
+        in_scope!(),
+        " GROUP BY table_schema, table_name, index_name",
         "; SELECT 'triggered', event_object_table, '' FROM information_schema.triggers
          WHERE trigger_name NOT LIKE 'locklab_undo%';
          SELECT 'neighbour', referenced_table_name, table_name

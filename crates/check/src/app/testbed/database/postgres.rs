@@ -112,6 +112,10 @@ const QUERIES: Queries = Queries {
             UNION SELECT 'notifying', coalesce(relname, proname), '', pronamespace FROM routines p
               LEFT JOIN pg_trigger ON tgfoid = p.oid LEFT JOIN pg_class c ON c.oid = tgrelid
               WHERE prosrc ~* '\\m(pg_)?notify\\M'
+            UNION SELECT 'unique', relname, string_agg(attnum || ':' || attname, ','), relnamespace
+              FROM pg_index JOIN pg_class c ON c.oid = indrelid
+              JOIN pg_attribute ON attrelid = indrelid AND attnum = ANY (indkey)
+              WHERE indisunique AND indexprs IS NULL GROUP BY indexrelid, relname, relnamespace
             UNION SELECT 'deferred', relname, format('%I.%I', nspname, tgname), relnamespace
               FROM pg_trigger JOIN pg_class c ON c.oid = tgrelid
               JOIN pg_namespace n ON n.oid = relnamespace WHERE tgdeferrable AND NOT tgisinternal
