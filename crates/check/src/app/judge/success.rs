@@ -116,6 +116,7 @@ pub(crate) fn is_replayed(
         request: String::new(),
         ..*response
     };
+    let has_changed = if request.is_incidental { has_written } else { has_effect };
     let is_same_place = match [&recorded, response].map(place) {
         [Some(recorded), Some(own)] => {
             is_like(&own, &generalized(&recorded, &BTreeSet::from([own.clone()])))
@@ -125,7 +126,7 @@ pub(crate) fn is_replayed(
     response.status == recorded.status
         && is_same_place
         && (request.is_refused || response.rpc_errors().is_empty())
-        && (has_effect(run, role, ignored) || run.has_job())
+        && (has_changed(run, role, ignored) || run.has_job())
 }
 
 fn meets(SuccessRule { status, location, body }: &SuccessRule, response: &Exchange) -> bool {
@@ -216,11 +217,24 @@ pub(crate) fn has_worked(run: &Run, role: Role, operation: &Operation, ignored: 
     let is_read = |exchange: &Exchange| exchange.request.starts_with("GET ") && exchange.is_ok();
     run.outcome.succeeded.contains(&role)
         && (operation.success.is_some()
+            || operation.recorded().is_some_and(|request| request.is_incidental)
             || run.exchanges_of(role).all(is_read)
             || has_effect(run, role, ignored))
 }
 
-/// Whether an operation changed something for good. Touching a session is no such change.
+/// Whether an operation changed anything for good, even if only its session.
+pub(crate) fn has_written(run: &History, role: Role, ignored: &Ignored) -> bool {
+    run.steps_of(role).any(|step| is_lasting(run, step, ignored))
+}
+
+fn is_lasting(run: &History, step: &Step, ignored: &Ignored) -> bool {
+    step.has_effect()
+        && !run.is_rolled_back(step)
+        && !step.statement.target.as_ref().is_some_and(|table| ignored.has_word(table))
+        && !step.statement.call_name().is_some_and(|name| ignored.has(name))
+}
+
+/// Whether an operation changed more than a refused request may. That is a guess.
 pub(crate) fn has_effect(run: &History, role: Role, ignored: &Ignored) -> bool {
     // A refused request may also write to Redis: to its session, or to a rate limit.
     let is_redis_work = |step: &Step| {
@@ -260,14 +274,9 @@ pub(super) fn is_lasting_work(run: &History, step: &Step, ignored: &Ignored) -> 
             && (columns.peek().is_none()
                 || columns.any(|column| word_lists::SESSION_COLUMNS.has(&column.name)))
     };
-    let is_upkeep = |table: &String| {
-        ignored.has_word(table) || is_session(table) && statement.facts.verb != Verb::Delete
-    };
-    step.has_effect()
-        && statement.kind != Kind::Redis
-        && !run.is_rolled_back(step)
-        && !statement.target.as_ref().is_some_and(is_upkeep)
-        && !statement.call_name().is_some_and(|name| ignored.has(name))
+    let saves_session =
+        statement.facts.verb != Verb::Delete && statement.target.as_ref().is_some_and(is_session);
+    statement.kind != Kind::Redis && !saves_session && is_lasting(run, step, ignored)
 }
 
 #[cfg(test)]

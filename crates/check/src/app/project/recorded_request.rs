@@ -5,7 +5,7 @@ use std::fmt;
 use http_body_util::Full;
 use hyper::{HeaderMap, Method, Request, Uri, body::Bytes, header};
 
-use crate::engine::text::shorten;
+use crate::{app::model::word_lists, engine::text::shorten};
 
 /// Identifies a state of the database, Redis and the files during a recording.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -21,6 +21,10 @@ pub(crate) struct RecordedRequest {
     pub body: Bytes,
     /// The state right before it.
     pub checkpoint: CheckpointId,
+    /// Whether it looks like a static file, or seems to write only a session or a rate limit.
+    pub is_incidental: bool,
+    /// Whether it is the last of several with the same route and statements.
+    pub is_repeat: bool,
     pub status: u16,
     /// By its status, or by the errors in its body.
     pub is_refused: bool,
@@ -35,6 +39,11 @@ impl fmt::Debug for RecordedRequest {
 }
 
 impl RecordedRequest {
+    /// Whether a check needs it for a verdict. Any other request is a gap if it is not reached.
+    pub(crate) fn is_primary(&self) -> bool {
+        !self.is_incidental && !self.is_repeat
+    }
+
     pub(crate) fn line(&self) -> String {
         shorten(&format!("{} {}", self.method, self.uri), 200)
     }
@@ -51,4 +60,9 @@ impl RecordedRequest {
         }
         request
     }
+}
+
+pub(crate) fn looks_static(method: &Method, uri: &Uri) -> bool {
+    let extension = uri.path().rsplit_once('.').map(|(_, extension)| extension);
+    method.is_safe() && extension.is_some_and(|it| word_lists::STATIC_FILES.has(it))
 }

@@ -20,7 +20,7 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 
 use crate::app::{
-    model::{ids::Slot, word_lists},
+    model::ids::Slot,
     project::secrets::index::Priority,
     proxy::{gate::Gate, http, socket_owner},
 };
@@ -129,7 +129,7 @@ impl Route {
                 )),
             };
         }
-        if is_static_or_stream(&request) {
+        if is_stream(&request) {
             self.gate.secrets().add_request(request.uri(), request.headers(), &[], Priority::Low);
             return pass(self.apps[0], request, self.ended.clone()).await;
         }
@@ -139,7 +139,7 @@ impl Route {
     }
 }
 
-fn is_static_or_stream(request: &Request<Incoming>) -> bool {
+fn is_stream(request: &Request<Incoming>) -> bool {
     let headers = request.headers();
     let has = |name, text: &str| {
         headers
@@ -147,15 +147,9 @@ fn is_static_or_stream(request: &Request<Incoming>) -> bool {
             .and_then(|value| value.to_str().ok())
             .is_some_and(|value| value.to_lowercase().contains(text))
     };
-    let is_file = request
-        .uri()
-        .path()
-        .rsplit_once('.')
-        .is_some_and(|(_, extension)| word_lists::STATIC_FILES.has(extension));
+
     request.method().is_safe()
-        && (is_file
-            || has(header::UPGRADE, "websocket")
-            || has(header::ACCEPT, "text/event-stream"))
+        && (has(header::UPGRADE, "websocket") || has(header::ACCEPT, "text/event-stream"))
 }
 
 /// `closed` ends the tunnel of a WebSocket.

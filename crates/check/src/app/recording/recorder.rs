@@ -18,7 +18,7 @@ use crate::{
             statement::{parsed::Label, sql_facts::Kind},
             step::Step,
         },
-        project::{ignored_data::Ignored, settings::RecordingSettings},
+        project::{ignored_data::Ignored, recorded_request, settings::RecordingSettings},
         proxy::{
             idle_log::IdleStatement,
             public_relay::{Arrival, PublicRelay},
@@ -54,6 +54,8 @@ struct Recorder<'r, 'a> {
     yielded: VecDeque<RelayedRequest>,
     /// Whether a request may have written files since they were last read.
     has_written: bool,
+    /// Whether the last request was for a file, and sent no statement.
+    follows_static_file: bool,
     selection: Selection,
     /// Every request, only for `--save-runs`.
     saved: &'r mut Vec<SavedRequest>,
@@ -76,6 +78,7 @@ pub(crate) async fn record(
         queue,
         yielded: VecDeque::new(),
         has_written: true,
+        follows_static_file: false,
         selection: Selection::default(),
         saved,
     };
@@ -160,9 +163,11 @@ impl Recorder<'_, '_> {
     /// `partner` is the other buyer's request, in lockstep.
     async fn record_request(&mut self, arrival: Arrival, partner: Option<Arrival>) -> Measured<()> {
         let observed = self.relay(arrival, false).await?;
-        let name =
-            self.selection.offer(observed, self.settings, || self.testbed.checkpoints.keep());
-        if let Some(name) = &name {
+        let name = self
+            .selection
+            .offer(observed, self.settings, |replaced| self.testbed.checkpoints.keep(replaced));
+        let is_new = self.selection.selected.last().is_some_and(|last| !last.request.is_repeat);
+        if let Some(name) = name.as_ref().filter(|_| is_new) {
             self.testbed.context.notify(&format!("Recorded {name}"));
         }
         if let Some(partner) = partner {
@@ -175,7 +180,12 @@ impl Recorder<'_, '_> {
     async fn relay(&mut self, arrival: Arrival, is_partner: bool) -> Measured<Observed> {
         self.note_stray_steps();
         let is_safe = arrival.request.method().is_safe();
-        self.testbed.advance(mem::replace(&mut self.has_written, !is_safe) || !is_safe).await?;
+        let looks_static =
+            recorded_request::looks_static(arrival.request.method(), arrival.request.uri());
+        // A page may load hundreds of files, which all have the same state before them.
+        if !(looks_static && self.follows_static_file) {
+            self.testbed.advance(mem::replace(&mut self.has_written, !is_safe) || !is_safe).await?;
+        }
         self.testbed.context.files.borrow_mut().begin_run(None)?;
         let gate = self.testbed.gate().clone();
         let started = Instant::now();
@@ -195,6 +205,7 @@ impl Recorder<'_, '_> {
         self.testbed.end_file_writes()?;
 
         let (steps, exchanges, violation) = gate.take_recorded();
+        self.follows_static_file = looks_static && steps.is_empty();
         let (request, body_problem) = relayed.take_request();
         let mut changes = Vec::new();
         let mut changes_schema = steps.iter().any(|step| step.statement.defeats_undo_log);

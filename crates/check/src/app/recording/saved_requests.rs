@@ -79,7 +79,7 @@ pub(crate) fn select(
             selection.add_partner(request.observe(ignored)?, settings, is_selected);
         } else {
             let observed = request.observe(ignored)?;
-            is_selected = selection.offer(observed, settings, || CheckpointId(index)).is_some();
+            is_selected = selection.offer(observed, settings, |_| CheckpointId(index)).is_some();
         }
     }
     Ok(selection)

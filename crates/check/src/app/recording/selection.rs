@@ -1,5 +1,5 @@
-//! Selects the recorded requests to check: by their effects, and once for each route and set of
-//! statements.
+//! Selects the recorded requests to check: of those that write, the first and the last with each
+//! route and set of statements.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -13,7 +13,7 @@ use crate::app::{
     model::{history::History, ids::Role, statement::parsed::Label, step::Step},
     project::{
         ignored_data::Ignored,
-        recorded_request::{CheckpointId, RecordedRequest},
+        recorded_request::{self, CheckpointId, RecordedRequest},
         settings::RecordingSettings,
     },
     recording::{
@@ -32,6 +32,8 @@ const BODIES_MAX: usize = 256 << 20;
 const LEFT_OUT_MAX: usize = 200;
 /// From this many requests that write only one table, the user is told how to leave them out.
 const DOMINANT_MIN: usize = 10;
+
+pub(crate) const REPEAT_SUFFIX: &str = " (last)";
 
 /// A request that has been relayed.
 pub(crate) struct Observed {
@@ -63,8 +65,10 @@ impl Observed {
         let linger = late
             .filter_map(|step| Some(step.held_at?.saturating_duration_since(responded_at?)))
             .max();
+        request.is_incidental = !success::has_effect(&run, Role::A, ignored)
+            || recorded_request::looks_static(&request.method, &request.uri);
         Self {
-            writes: success::has_effect(&run, Role::A, ignored),
+            writes: success::has_written(&run, Role::A, ignored),
             problem: None,
             has_job: false,
             linger: linger.map_or(Duration::ZERO, |linger| linger + waits::LINGER_MARGIN),
@@ -77,7 +81,10 @@ impl Observed {
     /// A job, or a response that is still open, may write what the request's own steps do not show.
     pub(super) fn note_later_work(&mut self, has_job: bool, has_ended: bool) {
         self.has_job = has_job;
-        self.writes |= (has_job || !has_ended) && !self.request.method.is_safe();
+        if (has_job || !has_ended) && !self.request.method.is_safe() {
+            self.writes = true;
+            self.request.is_incidental = false;
+        }
     }
 }
 
@@ -89,6 +96,7 @@ pub(crate) struct Selected {
     pub partner: Option<RecordedRequest>,
     pub calibration: Calibration,
     pub tables: WrittenTables,
+    signature: Signature,
     row_use: RowUse,
 }
 
@@ -146,33 +154,62 @@ impl Selection {
     }
 
     /// Returns the name of a request if it is to be checked, and then keeps the state before it.
+    /// `keep_checkpoint` gets the checkpoint that is no longer needed.
     pub(super) fn offer(
         &mut self,
         mut observed: Observed,
         settings: &RecordingSettings,
-        keep_checkpoint: impl FnOnce() -> CheckpointId,
+        keep_checkpoint: impl FnOnce(Option<CheckpointId>) -> CheckpointId,
     ) -> Option<String> {
-        let is_selected = self.consider(&mut observed, &settings.only);
+        let signature = self.signature(&observed.request, &observed.run.steps);
+        let is_selected = self.consider(signature.clone(), &mut observed, &settings.only);
         settings.add_secrets(&observed.request, is_selected);
         is_selected.then(|| {
-            observed.request.checkpoint = keep_checkpoint();
-            self.add(observed)
+            let replaced = self.remove_repeat(&signature, &observed.request);
+            observed.request.checkpoint = keep_checkpoint(replaced);
+            self.add(signature, observed)
         })
     }
 
+    /// The indexes of the selected requests that are like this one: the first, and the last so far.
+    fn alike(&self, signature: &Signature, request: &RecordedRequest) -> Vec<usize> {
+        let is_alike = |other: &Selected| {
+            other.signature == *signature && other.request.is_incidental == request.is_incidental
+        };
+        (0..self.selected.len()).filter(|index| is_alike(&self.selected[*index])).collect()
+    }
+
+    /// Merges the request that was the last of its kind before this one. Returns its checkpoint.
+    fn remove_repeat(
+        &mut self,
+        signature: &Signature,
+        request: &RecordedRequest,
+    ) -> Option<CheckpointId> {
+        let Selected { request, partner, .. } =
+            self.selected.remove(*self.alike(signature, request).get(1)?);
+        self.body_bytes -= request.body.len() + partner.map_or(0, |partner| partner.body.len());
+        self.summary.merged += 1;
+        Some(request.checkpoint)
+    }
+
     /// Counts a request, and gives it its route. Returns whether it is to be checked.
-    fn consider(&mut self, observed: &mut Observed, only: &[String]) -> bool {
+    fn consider(&mut self, signature: Signature, observed: &mut Observed, only: &[String]) -> bool {
         let Observed { request, run, writes, problem, has_job, linger, .. } = observed;
+        if run.steps.is_empty() && recorded_request::looks_static(&request.method, &request.uri) {
+            return false;
+        }
         self.summary.requests += 1;
         self.note_late_writes(
             run.steps.iter().filter(|step| step.follows_response && step.has_effect()),
         );
-        let signature = self.signature(request, &run.steps);
+
         request.route.clone_from(&signature.0);
         self.routes.learn(request, &run.state.changes);
         let is_prompt = !*has_job && linger.is_zero();
         let is_wanted = only.is_empty()
-            || only.iter().any(|route| route.split(" #").next() == Some(&request.route));
+            || only.iter().any(|route| {
+                route.trim_end_matches(REPEAT_SUFFIX).split(" #").next() == Some(&request.route)
+            });
         if !*writes {
             let has_room = self.effectless_routes.len() < LEFT_OUT_MAX;
             if is_wanted && has_room && !request.method.is_safe() && !request.is_refused {
@@ -182,13 +219,17 @@ impl Selection {
             return false;
         }
         self.summary.writing += 1;
-        let is_known = self.signatures.contains_key(&signature);
-        let is_full = (self.selected.len() == SELECTED_MAX).then(|| format!("a recording checks at most {SELECTED_MAX} different requests. Select some with --only"));
+        request.is_repeat = !self.alike(&signature, request).is_empty();
+        // Incidental requests have a limit of their own, so that they displace no other.
+        let peers = self
+            .selected
+            .iter()
+            .map(|other| &other.request)
+            .filter(|other| !other.is_repeat && other.is_incidental == request.is_incidental);
+        let is_full = (!request.is_repeat && peers.count() == SELECTED_MAX).then(|| format!("a recording checks at most {SELECTED_MAX} different requests. Select some with --only"));
         if !is_wanted {
             self.summary.filtered += 1;
             self.signatures.insert(signature, is_prompt);
-        } else if is_known {
-            self.summary.merged += 1;
         } else if let Some(reason) = problem.take().or(is_full) {
             let name = if self.summary.left_out.len() < LEFT_OUT_MAX {
                 &request.route
@@ -197,22 +238,35 @@ impl Selection {
             };
             self.summary.leave_out(name, &reason);
         } else {
-            self.signatures.insert(signature, is_prompt);
+            self.signatures.entry(signature).or_insert(is_prompt);
             return true;
         }
         false
     }
 
     /// Returns its name, which has a number if its route was seen with other statements.
-    fn add(&mut self, Observed { request, run, has_job, linger, row_use, .. }: Observed) -> String {
-        let name =
-            match self.selected.iter().filter(|other| other.request.route == request.route).count()
-            {
-                0 => request.route.clone(),
-                count => format!("{} #{}", request.route, count + 1),
-            };
+    fn add(
+        &mut self,
+        signature: Signature,
+        Observed { request, run, has_job, linger, row_use, .. }: Observed,
+    ) -> String {
+        let variants = self
+            .selected
+            .iter()
+            .map(|other| &other.request)
+            .filter(|other| other.route == request.route && !other.is_repeat);
+        let first = self.alike(&signature, &request).first().map(|index| &self.selected[*index]);
+        let name = match (first, variants.count()) {
+            (Some(first), _) => format!("{}{REPEAT_SUFFIX}", first.name),
+            (None, 0) => request.route.clone(),
+            (None, count) => format!("{} #{}", request.route, count + 1),
+        };
         let mut calibration = Calibration { must_watch: has_job, ..Calibration::default() };
         calibration.timing.linger = linger;
+        // The recorder may not have waited for the later work of a repeat.
+        if let Some(first) = first {
+            calibration = calibration.with(&first.calibration);
+        }
         calibration.timing.occurrences = run
             .trace
             .iter()
@@ -227,6 +281,7 @@ impl Selection {
             partner: None,
             calibration,
             tables: WrittenTables::of(&run),
+            signature,
             row_use,
         });
         name
@@ -254,6 +309,8 @@ impl Selection {
         first.partner = Some(RecordedRequest {
             route,
             checkpoint: first.request.checkpoint,
+            is_incidental: first.request.is_incidental,
+            is_repeat: first.request.is_repeat,
             status,
             is_refused,
             location,
@@ -261,9 +318,26 @@ impl Selection {
         });
     }
 
-    /// The pairs of selected requests that share a row, as indexes in the order of the recording.
+    /// The pairs of different requests, as indexes in the order of the recording: the first and the last
+    /// of a kind, and then those that share a row.
     pub(crate) fn pairs(&self) -> Vec<[usize; 2]> {
-        row_use::pairs(&self.selected.iter().map(|selected| &selected.row_use).collect::<Vec<_>>())
+        let request = |index: usize| &self.selected[index].request;
+        let (repeats, firsts): (Vec<usize>, Vec<usize>) =
+            (0..self.selected.len()).partition(|index| request(*index).is_repeat);
+        let with_first =
+            |last: usize| [self.alike(&self.selected[last].signature, request(last))[0], last];
+        let differ = |pair: &[usize; 2]| {
+            let [one, other] = pair.map(request);
+            (&one.uri, &one.headers, &one.body) != (&other.uri, &other.headers, &other.body)
+        };
+        let uses = Vec::from_iter(firsts.iter().map(|index| &self.selected[*index].row_use));
+        let sharing = row_use::pairs(&uses).into_iter().map(|pair| pair.map(|index| firsts[index]));
+        repeats.into_iter().map(with_first).filter(differ).chain(sharing).collect()
+    }
+
+    /// How many of the selected requests are checked first.
+    pub(crate) fn primary_count(&self) -> usize {
+        self.selected.iter().filter(|selected| selected.request.is_primary()).count()
     }
 
     /// The table that many of the selected requests write and nothing else, with their number.

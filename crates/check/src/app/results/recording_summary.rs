@@ -11,7 +11,7 @@ pub(crate) struct RecordingSummary {
     pub requests: usize,
     /// Those that changed something.
     pub writing: usize,
-    /// Those with the route and the statements of an earlier one.
+    /// Those between the first and the last with the same route and statements.
     pub merged: usize,
     /// Those that `--only` has not selected.
     pub filtered: usize,

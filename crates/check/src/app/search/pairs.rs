@@ -11,7 +11,7 @@ use crate::{
             ids::{Role, Slot},
             verdict::Severity,
         },
-        project::{cast::Cast, settings::Project},
+        project::{cast::Cast, recorded_request::RecordedRequest, settings::Project},
         recording::saved_requests::SavedRequest,
         results::{
             check_result::{CheckResult, TestbedFacts},
@@ -171,14 +171,21 @@ impl<'a> Check<'a> {
         Ok(())
     }
 
-    /// A recording has too many pairs of different requests to give each a row. Returns whether this
-    /// pair is one of them.
+    /// Makes a pair without a schedule a gap of the recording. Returns false if a verdict needs it.
     fn count_unreached(&mut self, cast: &Cast<'_>, pair: Option<usize>) -> bool {
-        let Some(recording) = self.result.recording.as_mut().filter(|_| !cast.has_one_operation())
-        else {
+        let Some(recording) = &mut self.result.recording else { return false };
+        let operation = cast.operation(Role::A);
+        if !cast.has_one_operation() {
+            recording.unreached_pairs += 1;
+        } else if operation.recorded().is_some_and(RecordedRequest::is_primary) {
             return false;
-        };
-        recording.unreached_pairs += 1;
+        } else if let Some(name) = &operation.name {
+            recording.checked.retain(|checked| checked != name);
+            recording.leave_out(
+                name,
+                "the check ended before its turn. Raise --time, or select it with --only",
+            );
+        }
         if let Some(pair) = pair {
             self.result.pairs[pair].skip = Some(Skip::OutOfTime);
         }

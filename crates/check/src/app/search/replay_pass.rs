@@ -8,7 +8,7 @@ use crate::{
     app::{
         judge::success,
         model::{history::History, ids::Role, statement::parsed::Label},
-        project::{cast::Cast, operation::Operation},
+        project::{cast::Cast, operation::Operation, recorded_request::RecordedRequest},
         recording::selection::{Selection, WrittenTables},
         run::{actors::Conditions, calibration::Calibration, runner::Runner},
         waits,
@@ -97,12 +97,18 @@ pub(super) async fn replay_all(
             }
         }
     }
+    let is_primary =
+        |index: usize| operations[index].recorded().is_some_and(RecordedRequest::is_primary);
+    let primary_count = selection.primary_count();
+    let is_majority = |failures: &[(usize, String, Cause)], count: usize| {
+        2 * failures.iter().filter(|(index, ..)| is_primary(*index)).count() > count
+    };
     let causes: Vec<Cause> = failures.iter().map(|(.., cause)| *cause).collect();
     let commonest = causes.iter().max_by_key(|cause| {
         (causes.iter().filter(|other| other == cause).count(), Reverse(**cause))
     });
     if let Some(cause) =
-        commonest.filter(|cause| **cause == Cause::Memory && 2 * failures.len() > count)
+        commonest.filter(|cause| **cause == Cause::Memory && is_majority(&failures, primary_count))
     {
         return Err(most_fail(selection, &failures, *cause));
     }
@@ -118,7 +124,9 @@ pub(super) async fn replay_all(
             )),
             ..selected.calibration.clone()
         };
-        let may_be_cache = *cause != Cause::Memory && 2 * failures.len() <= count.max(WATCHED_MAX);
+        let may_be_cache = *cause != Cause::Memory
+            && is_primary(*index)
+            && !is_majority(&failures, primary_count.max(WATCHED_MAX));
         replays[*index] = may_be_cache
             && replay(runner, &Cast::pair(project, [&operations[*index]; 2]), Role::B)
                 .await?
@@ -130,7 +138,7 @@ pub(super) async fn replay_all(
         }
     }
     failures.retain(|(index, ..)| !replays[*index]);
-    if let Some(cause) = commonest.filter(|_| 2 * failures.len() > count) {
+    if let Some(cause) = commonest.filter(|_| is_majority(&failures, primary_count)) {
         return Err(most_fail(selection, &failures, *cause));
     }
     time::sleep_until(ended_at + waits::LATE_WORK).await;
@@ -220,7 +228,7 @@ fn account_for_late_work(
         selection,
         &late.values().cloned().collect::<BTreeSet<_>>() - &steadiness.steady,
     );
-    if selection.selected.len() <= WATCHED_MAX {
+    if selection.primary_count() <= WATCHED_MAX {
         selection
             .selected
             .iter_mut()

@@ -15,7 +15,10 @@ use crate::{
             settings::{Project, RecordingSettings},
         },
         proxy::public_relay::PublicRelay,
-        recording::{recorder, selection::Selection},
+        recording::{
+            recorder,
+            selection::{REPEAT_SUFFIX, Selection},
+        },
         results::{pair_result::PairResult, recording_summary::LeftOut},
         run::{actors::Conditions, calibration::Calibration},
         search::{
@@ -32,6 +35,10 @@ use crate::{
 /// The round in which different requests get their first turn. By then, each request has run its
 /// six most suspicious schedules against itself.
 const SHARED_ROW_ROUND: usize = 2;
+/// Likewise for the requests that seem to write only in passing.
+const INCIDENTAL_ROUND: usize = 6;
+
+const ONLY_INCIDENTAL: &str = "the recorded requests seem to have changed only sessions, so the client may not have logged in. If these are the requests to check, select them with --only";
 
 impl<'a> Check<'a> {
     /// Returns when the pairs are known, and the time of `--time` has started.
@@ -50,6 +57,9 @@ impl<'a> Check<'a> {
             recorder::record(runner, settings, relay, address, &mut self.saved_requests).await?;
         if selection.selected.is_empty() {
             return inconclusive(explain_empty(&selection, settings));
+        }
+        if selection.primary_count() == 0 && settings.only.is_empty() {
+            selection.summary.failure.get_or_insert_with(|| ONLY_INCIDENTAL.to_owned());
         }
         context.start_clock();
         context.notify(&format!(
@@ -141,17 +151,27 @@ pub(super) fn plan<'a>(
             pairs.push((cast(pair), SHARED_ROW_ROUND, calibration));
         }
     }
+    for (cast, round, _) in &mut pairs {
+        for request in cast.operations().filter_map(|(_, operation)| operation.recorded()) {
+            if request.is_incidental {
+                *round = INCIDENTAL_ROUND;
+            } else if request.is_repeat {
+                *round = SHARED_ROW_ROUND.max(*round);
+            }
+        }
+    }
+    pairs.sort_by_key(|(_, round, _)| *round);
     pairs
 }
 
 /// The selected requests in their order, and then those of the second buyer.
 pub(super) fn operations(selection: &Selection) -> Vec<Operation> {
     let own = selection.selected.iter().map(|selected| (selected.name.clone(), &selected.request));
-    let partners = selection
-        .selected
-        .iter()
-        .filter_map(|selected| selected.partner.as_ref())
-        .map(|request| (format!("{} of buyer 2", request.route), request));
+    let partners =
+        selection.selected.iter().filter_map(|selected| selected.partner.as_ref()).map(|request| {
+            let suffix = if request.is_repeat { REPEAT_SUFFIX } else { "" };
+            (format!("{}{suffix} of buyer 2", request.route), request)
+        });
     let operation = |(name, request): (String, &RecordedRequest)| Operation {
         // A request may change something although it is refused, as a failed login does.
         success: request

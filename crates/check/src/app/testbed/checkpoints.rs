@@ -3,7 +3,7 @@
 //! A checkpoint holds only the rows that differ from the checkpoint before it, so a recording costs
 //! what it changes, whatever its length.
 
-use std::mem;
+use std::{collections::BTreeMap, mem};
 
 use crate::app::{
     project::recorded_request::CheckpointId,
@@ -19,43 +19,59 @@ pub(super) struct Checkpoint {
     pub(super) rows: Vec<RowDelta>,
     pub(super) keys: RedisDump,
     pub(super) files: FileSnapshot,
+    /// The bytes that it does not share with the checkpoint before.
+    size: usize,
 }
 
 #[derive(Default)]
 pub(crate) struct Checkpoints {
-    pub(super) kept: Vec<Checkpoint>,
+    pub(super) kept: BTreeMap<CheckpointId, Checkpoint>,
     /// The present state, while the recording goes on.
     pub(super) present: Checkpoint,
     /// The one that is the seed, after the recording.
     pub(super) current: Option<CheckpointId>,
-    size: usize,
 }
 
 impl Checkpoints {
-    /// Keeps the state that the testbed saw when it last advanced.
-    pub(crate) fn keep(&mut self) -> CheckpointId {
-        let rows = mem::take(&mut self.present.rows);
-        self.size += rows.iter().map(RowDelta::size).sum::<usize>();
-        self.size += self.kept.last().map_or(0, |last| self.present.keys.size_beyond(&last.keys));
-        self.kept.push(Checkpoint { rows, ..self.present.clone() });
-        CheckpointId(self.kept.len() - 1)
+    /// Keeps the state that the testbed saw when it last advanced, in place of the `replaced` one.
+    pub(crate) fn keep(&mut self, replaced: Option<CheckpointId>) -> CheckpointId {
+        let checkpoint =
+            Checkpoint { rows: mem::take(&mut self.present.rows), ..self.present.clone() };
+        let id = CheckpointId(self.kept.keys().next_back().map_or(0, |last| last.0 + 1));
+        self.kept.insert(id, checkpoint);
+        self.measure(id);
+        if let Some((replaced, mut old)) = replaced.and_then(|id| self.kept.remove_entry(&id))
+            && let Some((&next_id, next)) = self.kept.range_mut(replaced..).next()
+        {
+            old.rows.iter_mut().zip(&next.rows).for_each(|(rows, later)| rows.add(later, 1));
+            next.rows = old.rows;
+            self.measure(next_id);
+        }
+        id
+    }
+
+    fn measure(&mut self, id: CheckpointId) {
+        let mut checkpoints = self.kept.range_mut(..=id).map(|(_, checkpoint)| checkpoint);
+        if let Some(own) = checkpoints.next_back() {
+            let keys =
+                checkpoints.next_back().map_or(0, |before| own.keys.size_beyond(&before.keys));
+            own.size = keys + own.rows.iter().map(RowDelta::size).sum::<usize>();
+        }
     }
 
     pub(crate) fn is_full(&self) -> bool {
-        self.size + self.present.rows.iter().map(RowDelta::size).sum::<usize>() > SIZE_MAX
+        let kept: usize = self.kept.values().map(|checkpoint| checkpoint.size).sum();
+        kept + self.present.rows.iter().map(RowDelta::size).sum::<usize>() > SIZE_MAX
     }
 
     /// The changes to one store that lead from one checkpoint to another.
-    pub(super) fn path(
-        &self,
-        store: usize,
-        CheckpointId(from): CheckpointId,
-        CheckpointId(to): CheckpointId,
-    ) -> RowDelta {
+    pub(super) fn path(&self, store: usize, from: CheckpointId, to: CheckpointId) -> RowDelta {
         let mut path = RowDelta::default();
-        let between = self.kept[from.min(to) + 1..=from.max(to)]
-            .iter()
-            .filter_map(|checkpoint| checkpoint.rows.get(store));
+        let between = self
+            .kept
+            .range(from.min(to)..=from.max(to))
+            .skip(1)
+            .filter_map(|(_, checkpoint)| checkpoint.rows.get(store));
         between.for_each(|delta| path.add(delta, if from < to { 1 } else { -1 }));
         path
     }

@@ -29,7 +29,7 @@ impl Testbed<'_> {
     pub(crate) async fn end_recording(&mut self) -> Measured<()> {
         self.gate().end_run();
         self.advance(true).await?;
-        self.checkpoints.current = Some(self.checkpoints.keep());
+        self.checkpoints.current = Some(self.checkpoints.keep(None));
         Ok(())
     }
 
@@ -46,7 +46,7 @@ impl Testbed<'_> {
             store.shift_seed(&self.checkpoints.path(number, current, target)).await?;
         }
         self.checkpoints.current = Some(target);
-        let Checkpoint { keys, files, .. } = &self.checkpoints.kept[target.0];
+        let Checkpoint { keys, files, .. } = &self.checkpoints.kept[&target];
         self.file_seed = files.clone();
         if let Some(redis) = &mut self.redis {
             redis.load(keys).await?;
