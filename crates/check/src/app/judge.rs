@@ -4,6 +4,7 @@ pub(crate) mod baseline;
 pub(crate) mod baseline_gaps;
 pub(crate) mod comparison;
 mod contention;
+pub(crate) mod credibility;
 mod differences;
 pub(crate) mod evidence;
 pub(crate) mod gap;

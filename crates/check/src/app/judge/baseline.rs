@@ -34,6 +34,8 @@ pub(crate) struct Baseline<'a> {
     pub varied: BTreeSet<Plan>,
     /// Whether the orders of whole requests are among the references.
     pub has_request_orders: bool,
+    /// The repeats of an order in which other operations succeeded than the first time.
+    pub deviating: Vec<Run>,
     /// Kept only for `--save-runs`.
     pub evidence: Option<Evidence>,
 }
@@ -74,6 +76,7 @@ impl<'a> Baseline<'a> {
             sends_no_time,
             varied: BTreeSet::new(),
             has_request_orders: false,
+            deviating: Vec::new(),
             evidence,
         }
     }
@@ -116,8 +119,11 @@ impl<'a> Baseline<'a> {
             self.observer.worker_names = WorkerNames::learn(&self.serial, &run);
             self.observer.update(&mut run);
         }
-        self.references.add(&plan, &run.outcome);
+        let is_new = self.references.add(&plan, &run.outcome);
         match self.serial.iter().find(|first| first.plan == run.plan) {
+            Some(first) if is_new && first.outcome.succeeded != run.outcome.succeeded => {
+                self.deviating.push(run)
+            }
             Some(first) => {
                 self.sends_no_time |=
                     run.endings.len() == 2 && repeatability::sends_no_time(first, &run);

@@ -76,6 +76,9 @@ pub(crate) enum Gap {
     /// In a recording, work in the background writes a table at no fixed time, so that table is not
     /// compared.
     BackgroundWork,
+    /// An operation failed for a reason outside the data, such as a rate limit, an expired token,
+    /// or a block of ids in memory. The serial runs then do not show what is right.
+    UnreliableBaseline,
 }
 
 /// Each gap, with what it concerns: statements, columns or keys.

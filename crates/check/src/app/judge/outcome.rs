@@ -19,7 +19,7 @@ use crate::{
             exit::Exit,
             history::{History, Violation},
             ids::Role,
-            statement::reply::{Conflict, Reply},
+            statement::reply::Conflict,
             step::Step,
         },
     },
@@ -105,13 +105,13 @@ impl Deref for Run {
 
 impl Run {
     /// The violation of a constraint after which an operation failed, without a retry.
-    pub(crate) fn fatal_violation(&self, role: Role) -> Option<&Reply> {
+    pub(crate) fn fatal_violation(&self, role: Role) -> Option<&Step> {
         let last = self
             .steps_of(role)
             .rfind(|step| step.reply.conflict() == Some(Conflict::Constraint))?;
         (self.outcome.refusals.contains_key(&role)
             && self.conflicts().contains(&Conflict::Constraint))
-        .then_some(&last.reply)
+        .then_some(last)
     }
 
     /// The conflicts that the database reported to operations that failed, and that these did not retry.

@@ -17,6 +17,7 @@ use crate::{
             ids::Slot,
             statement::{parsed::Label, sql_facts::Kind},
             step::Step,
+            table,
         },
         project::{ignored_data::Ignored, recorded_request, settings::RecordingSettings},
         proxy::{
@@ -54,6 +55,8 @@ struct Recorder<'r, 'a> {
     yielded: VecDeque<RelayedRequest>,
     /// Whether a request may have written files since they were last read.
     has_written: bool,
+    /// The tables that requests have created. Their rows can be neither compared nor restored.
+    unlogged_tables: BTreeSet<String>,
     /// Whether the last request was for a file, and sent no statement.
     follows_static_file: bool,
     selection: Selection,
@@ -78,6 +81,7 @@ pub(crate) async fn record(
         queue,
         yielded: VecDeque::new(),
         has_written: true,
+        unlogged_tables: BTreeSet::new(),
         follows_static_file: false,
         selection: Selection::default(),
         saved,
@@ -85,7 +89,7 @@ pub(crate) async fn record(
     let failure = recorder.relay_all().await?;
     recorder.note_stray_steps();
     let Recorder { mut selection, .. } = recorder;
-    selection.summary.failure = failure;
+    selection.summary.failure = failure.or(selection.summary.failure);
     relay.end_recording();
     runner.testbed.end_recording().await?;
     Ok(selection)
@@ -220,6 +224,7 @@ impl Recorder<'_, '_> {
             {
                 changes_schema = true;
                 store.adopt_schema().await?;
+                self.unlogged_tables.extend(store.unlogged_tables().await?);
             }
         }
         let mut observed = Observed::new(
@@ -229,7 +234,14 @@ impl Recorder<'_, '_> {
             relayed.responded_at,
         );
         observed.note_later_work(has_job, has_ended);
-        observed.problem = violation.or_else(|| {
+        let unlogged = self.unlogged_write(&observed.run).filter(|_| !changes_schema);
+        if let Some(reason) = &unlogged {
+            self.selection
+                .summary
+                .failure
+                .get_or_insert_with(|| format!("a request cannot be checked: {reason}"));
+        }
+        observed.problem = violation.or(unlogged).or_else(|| {
             let schema = changes_schema.then_some(
                 "it changes the schema, which a recording cannot restore. Let the setup do that",
             );
@@ -249,6 +261,29 @@ impl Recorder<'_, '_> {
             self.yielded.push_front(relayed);
         }
         Ok(observed)
+    }
+
+    /// Why the writes of a request went unobserved, if they did.
+    fn unlogged_write(&self, run: &History) -> Option<String> {
+        let is_written = |table: &&String| {
+            let mut writes =
+                run.steps.iter().filter(|step| step.has_effect()).map(|step| &step.statement);
+            // Another schema may have a table of the same name.
+            let is_logged =
+                run.state.changes.iter().any(|change| table::word(&change.table.name) == **table);
+            !is_logged
+                && !self.ignored.has_word(table)
+                && writes.any(|write| {
+                    write
+                        .target
+                        .as_ref()
+                        .map_or_else(|| write.facts.may_read(table), |own| own == *table)
+                })
+        };
+        let table = self.unlogged_tables.iter().find(is_written)?;
+        Some(format!(
+            "it writes {table}, which was created during the recording, and so is not compared. Let the setup create that table"
+        ))
     }
 
     /// Returns why the request has yielded instead, if it has.

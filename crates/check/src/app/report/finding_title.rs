@@ -215,7 +215,7 @@ pub(super) fn title(
             ),
         ),
         Verdict::Constraint => {
-            let violation = |role| Some((role, run.fatal_violation(role)?.constraint()));
+            let violation = |role| Some((role, run.fatal_violation(role)?.reply.constraint()));
             let (role, constraint) = Role::OPERATIONS.into_iter().find_map(violation).unzip();
             let constraint = constraint.flatten().unwrap_or("a constraint");
             (

@@ -7,6 +7,7 @@ use locklab_report::counted;
 use crate::app::{
     judge::gap::Gap,
     model::{
+        coverage::Shard,
         ids::Role,
         verdict::{Severity, Verdict},
     },
@@ -32,6 +33,7 @@ use crate::app::{
 
 /// The most reasons for an inconclusive result that are given, and the most pairs named for each.
 const DOUBTS_MAX: usize = 6;
+const NO_SCHEDULE: &str = "no schedule ran, so nothing was put to the test. Check that an operation succeeds, and changes a row or a Redis value that is compared";
 
 pub(super) fn content(check: &CheckResult<'_>) -> Content {
     let findings: Vec<FindingContent> =
@@ -59,14 +61,20 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     let failure = check.recording.as_ref().and_then(|recording| recording.failure.clone());
     let doubts =
         failure.into_iter().chain(doubts(&pairs)).reduce(|one, next| format!("{one}\n{next}"));
-    let reason = check.aborted.clone().or(doubts);
+    let reason = check.aborted.clone().or(doubts).or_else(|| {
+        // A shard may own no schedule.
+        let is_untested = |pair: &PairResult<'_>| {
+            pair.schedules() == 0
+                && pair.findings.is_empty()
+                && (pair.skip.is_some() || check.project.shard == Shard::WHOLE)
+        };
+        check.pairs.iter().all(is_untested).then(|| NO_SCHEDULE.to_owned())
+    });
     let failure = findings.first().filter(|it| it.severity == Severity::Failure);
-    let passing =
-        check.pairs.iter().filter(|pair| pair.skip.is_none() && pair.failures().next().is_none());
+    let passing = check.pairs.iter().filter(|pair| pair.failures().next().is_none());
     let mut caveats = caveats(check, &passing.collect::<Vec<_>>());
     caveats.gaps.extend(check.recording.iter().flat_map(gaps_and_excuses::gaps_of_recording));
-    let strict_gap =
-        caveats.gaps.first().filter(|_| check.project.is_strict && check.recording.is_some());
+    let strict_gap = caveats.gaps.first().filter(|_| check.project.is_strict && failure.is_none());
     let reason =
         reason.or_else(|| Some(format!("{}, which --strict does not accept", strict_gap?.text)));
     let (result, headline) = match (failure, &reason) {
@@ -180,7 +188,7 @@ fn caveats(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Caveats {
 }
 
 fn pair(pair: &PairResult<'_>, check: &CheckResult<'_>) -> PairContent {
-    let caveats = if pair.skip.is_some() { Caveats::default() } else { caveats(check, &[pair]) };
+    let caveats = caveats(check, &[pair]);
     let idleness = pair.baseline.cast.operations().find_map(|(_, it)| check.idleness(it));
     let (result, reason) = match (pair.skip, doubt(pair, check.project, &caveats)) {
         _ if pair.failures().next().is_some() => (Conclusion::Fail, None),

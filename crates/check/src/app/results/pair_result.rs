@@ -11,7 +11,7 @@ use crate::app::{
     diagnosis::{analysis, fingerprint},
     judge::{
         baseline::Baseline,
-        baseline_gaps,
+        baseline_gaps, credibility,
         evidence::{Entry, Examination},
         gap::{self, Gap, Gaps},
         harm::Harm,
@@ -78,6 +78,8 @@ pub(crate) struct PairResult<'a> {
     pub unrepeated: Option<(Harm, Run)>,
     /// The errors that failed an operation and left the rows correct.
     pub conflicts: BTreeSet<Conflict>,
+    /// The operations that failed in the last schedule that passed.
+    pub refused: Vec<Role>,
     /// How many schedules passed with each excuse.
     pub excuses: BTreeMap<Excuse, usize>,
     /// The gaps that single runs have shown.
@@ -103,6 +105,7 @@ impl<'a> PairResult<'a> {
                 && baseline.serial.iter().any(has_closed_procedure),
             gaps,
             excuses: BTreeMap::new(),
+            refused: Vec::new(),
             baseline,
             suspect: None,
             findings: Vec::new(),
@@ -127,6 +130,7 @@ impl<'a> PairResult<'a> {
             for (gap, subjects) in judgement.gaps.clone() {
                 gap::add(&mut self.gaps, gap, subjects);
             }
+            credibility::add_gaps(&mut self.gaps, &self.baseline, run);
             pass_gaps::add(&mut self.gaps, &self.baseline, run);
         }
         if let Some(evidence) = &mut self.baseline.evidence {
@@ -139,6 +143,7 @@ impl<'a> PairResult<'a> {
             Confirmation::Known => {}
             Confirmation::Passed(_) => {
                 self.conflicts.extend(run.conflicts());
+                self.refused = run.outcome.refusals.keys().copied().collect();
                 excuse
                     .into_iter()
                     .for_each(|excuse| *self.excuses.entry(excuse).or_default() += count);
@@ -222,7 +227,13 @@ impl<'a> PairResult<'a> {
     }
 
     pub(crate) fn gaps(&self, testbed: &TestbedFacts) -> Gaps {
-        let mut gaps = self.gaps.clone();
+        let mut gaps = if self.skip.is_none() { self.gaps.clone() } else { Gaps::new() };
+        for run in self.baseline.serial.iter().chain(&self.baseline.deviating) {
+            credibility::add_gaps(&mut gaps, &self.baseline, run);
+        }
+        if self.skip.is_some() {
+            return gaps;
+        }
         baseline_gaps::add(&mut gaps, &self.baseline, &testbed.background_tables);
         let missing = self.missing_schedules().into_iter().filter(|(_, count)| *count > 0);
         gaps.extend(missing.map(|(gap, _)| (gap, BTreeSet::new())));

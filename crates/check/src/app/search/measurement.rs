@@ -12,13 +12,14 @@ use crate::{
             overlap,
             statement::{footprint::Footprint, parsed::Label},
         },
-        project::cast::Cast,
+        project::{cast::Cast, operation::Operation},
         results::{
             check_result::CheckResult,
             pair_result::{PairResult, Skip},
+            recording_summary::RecordingSummary,
         },
         run::{actors::Conditions, calibration::Calibration, runner::Runner},
-        search::{runs, serial_runs},
+        search::{replay_pass, runs, serial_runs},
     },
     engine::inconclusive::{Measured, inconclusive},
 };
@@ -57,7 +58,9 @@ pub(super) async fn measure<'a>(
                 &runner.ignored,
             )
         {
-            result.recording.iter_mut().for_each(|recording| recording.invalid_pairs += 1);
+            if let Some(recording) = &mut result.recording {
+                note_refusal(runner, cast.operation(Role::B), recording).await?;
+            }
             return Ok(None);
         }
         if !mem::take(&mut runner.calibration.must_watch) || !cast.has_one_operation() {
@@ -104,6 +107,28 @@ pub(super) async fn measure<'a>(
         }
     };
     Ok(Some(PairResult::new(baseline)))
+}
+
+/// A request that is refused in another one's state makes their pair invalid, but only if it still
+/// succeeds in its own.
+async fn note_refusal(
+    runner: &mut Runner<'_>,
+    operation: &Operation,
+    recording: &mut RecordingSummary,
+) -> Measured<()> {
+    let name = operation.name.as_deref().unwrap_or_default();
+    let own = Cast::pair(runner.project(), [operation; 2]);
+    match replay_pass::replay(runner, &own, Role::B).await? {
+        Ok(_) => recording.invalid_pairs += 1,
+        Err(_) if recording.left_out.iter().any(|left_out| left_out.request == name) => {}
+        Err((_, difference)) => {
+            let reason = format!(
+                "some of its pairs did not run, because {difference}. Turn rate limits off for the check, and lengthen the lifetime of tokens"
+            );
+            recording.leave_out(name, &reason);
+        }
+    }
+    Ok(())
 }
 
 /// What an operation and its jobs read and write when it runs against itself.

@@ -147,7 +147,7 @@ pub(super) async fn replay_all(
 }
 
 /// The run, or else the status that it got, and how it differs from the recording.
-async fn replay(
+pub(super) async fn replay(
     runner: &mut Runner<'_>,
     cast: &Cast<'_>,
     role: Role,

@@ -11,10 +11,7 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        judge::{
-            evidence::Examination, harm::Harm, outcome::Run, serial_orders, suspects,
-            tolerances::Excuse,
-        },
+        judge::{evidence::Examination, harm::Harm, outcome::Run, serial_orders, suspects},
         model::{
             coverage::Budget,
             ids::{Role, Slot},
@@ -166,11 +163,11 @@ impl Search<'_, '_> {
         let baseline = &mut self.result.baseline;
         let runner = &mut self.runners[0];
         // An application that has begun to refuse everything, as a rate limit does, looks like one that aborts.
-        if self.result.excuses.contains_key(&Excuse::Abort)
-            && runner.project().serve.is_some()
-            && !serial_runs::is_repeatable(runner, baseline).await?
-        {
-            return Ok(false);
+        let is_served = runner.project().serve.is_some();
+        for &role in self.result.refused.iter().filter(|_| is_served) {
+            if !serial_runs::is_repeatable(runner, baseline, role).await? {
+                return Ok(false);
+            }
         }
         if baseline.cast.has_one_operation()
             && !runner.project().invariants.is_empty()

@@ -169,19 +169,21 @@ fn missing_orders(baseline: &Baseline<'_>, run: &Run) -> Vec<Plan> {
     plans
 }
 
-/// Whether the first order still ends as it did. If not, the applications are restarted from now on.
+/// Whether an operation that runs first still ends as it did. If not, the applications are restarted
+/// from now on.
 pub(super) async fn is_repeatable(
     runner: &mut Runner<'_>,
     baseline: &Baseline<'_>,
+    role: Role,
 ) -> Measured<bool> {
-    let first = baseline.starting_with(Role::A);
+    let first = baseline.starting_with(role);
     let run = runs::run(runner, baseline, &first.plan).await?;
-    if run.outcome.succeeded.contains(&Role::A) == first.outcome.succeeded.contains(&Role::A) {
+    if run.outcome.succeeded.contains(&role) == first.outcome.succeeded.contains(&role) {
         return Ok(true);
     }
     match restart_from_now(runner, first, &run) {
         true => Ok(false),
-        false => Err(explain_unrepeatable(runner, &baseline.cast, &run, Role::A).await),
+        false => Err(explain_unrepeatable(runner, &baseline.cast, &run, role).await),
     }
 }
 

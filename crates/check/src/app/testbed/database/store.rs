@@ -160,6 +160,13 @@ impl Store {
         Ok(())
     }
 
+    /// The tables that were created after the undo log, as words of a statement.
+    pub(crate) async fn unlogged_tables(&mut self) -> Measured<Vec<String>> {
+        let mut tables = self.list_tables().await?;
+        tables.retain(|table| self.tables.iter().all(|logged| logged.quoted != table.quoted));
+        Ok(tables.iter().map(|table| table::word(&table.name)).collect())
+    }
+
     pub(crate) async fn has_changed_schema(&mut self) -> Measured<bool> {
         Ok(self.read_schema().await? != self.schema)
     }

@@ -1,0 +1,75 @@
+//! A refusal counts as correct only if the data explains it. Any other one could hide a race.
+
+use std::collections::BTreeSet;
+
+use crate::app::{
+    judge::{
+        baseline::Baseline,
+        comparison::record::{self, Effect, Record},
+        gap::{self, Gap, Gaps},
+        outcome::Run,
+    },
+    model::{
+        ids::Role,
+        statement::{parsed::Statement, reply::Reply},
+        step::Step,
+        table,
+    },
+};
+
+/// Adds a gap for each operation of a run that failed for a reason outside the data.
+pub(crate) fn add_gaps(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
+    for (&role, (status, _)) in run.outcome.refusals.iter().filter(|_| run.fault.is_none()) {
+        let Some(status) = status else { continue };
+        let cause = if fails_in_own_state(baseline, run, role) {
+            "in the state in which it was recorded, as after a rate limit or an expired token"
+        } else if run.steps_of(role).next().is_none() {
+            "before its first statement, as from a rate limit in memory or an expired token"
+        } else if reuses_generated_key(baseline, run, role) {
+            "because both instances generated the same key, as from a block of ids in memory"
+        } else {
+            continue;
+        };
+        let name = baseline.cast.operation(role).name.as_deref().unwrap_or("the operation");
+        gap::add(gaps, Gap::UnreliableBaseline, [format!("{name} got {status} {cause}")]);
+    }
+}
+
+/// A pair of recorded requests runs in the state before A's.
+fn fails_in_own_state(Baseline { cast, .. }: &Baseline<'_>, run: &Run, role: Role) -> bool {
+    cast.operation(role).recorded().is_some()
+        && (role == Role::A || cast.has_one_operation())
+        && run.plan.pauses.is_empty()
+        && run.plan.order.first() == Some(&role)
+}
+
+/// Whether an insert collided on a primary key that no statement had returned, and that the other
+/// serial order does not use.
+fn reuses_generated_key(baseline: &Baseline<'_>, run: &Run, role: Role) -> bool {
+    let Some(Step { statement, .. }) = run.fatal_violation(role) else { return false };
+    let is_returned = |key: &String| {
+        run.steps_of(role)
+            .any(|step| matches!(&step.reply, Reply::Rows { first, .. } if first.contains(key)))
+    };
+    let mirrored = keys(baseline.starting_with(role), statement);
+    run.plan.pauses.is_empty()
+        && statement.is_insert()
+        && !mirrored.is_empty()
+        && keys(run, statement)
+            .difference(&mirrored)
+            .any(|key| statement.clauses.values.contains(key) && !is_returned(key))
+}
+
+/// The primary keys of the new rows in the table of an insert, if the insert has that column.
+fn keys(run: &Run, insert: &Statement) -> BTreeSet<String> {
+    let rows = run.outcome.effects().filter(|row| {
+        row.effect == Effect::Inserted && insert.target == Some(table::word(&row.name))
+    });
+    let key = |row: &Record| match &row.key[..] {
+        [column] if insert.facts.may_read(&column.to_lowercase()) => {
+            Some(record::text(&row.fields[column]))
+        }
+        _ => None,
+    };
+    rows.filter_map(key).collect()
+}
