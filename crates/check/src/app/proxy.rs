@@ -15,7 +15,6 @@ pub(crate) mod public_relay;
 mod redis;
 mod secret_scan;
 mod session;
-mod session_settings;
 mod smtp;
 mod socket;
 pub(crate) mod socket_owner;

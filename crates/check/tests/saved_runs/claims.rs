@@ -114,8 +114,11 @@ impl Schedule {
             () if says("Both locked a row that does not exist") => {
                 self.steps.iter().filter(|step| step.is_void()).count() > 1
             }
-            () if says("in the order of its `VALUES`") => self.steps.iter().filter(|step| step.sql.replace(' ', "").contains("),(")).count() > 1,
-() if says("aborted") => self.any(|step| step.result.contains("could not serialize")),
+            () if says("in the order of its `VALUES`") => {
+                self.steps.iter().filter(|step| step.sql.replace(' ', "").contains("),(")).count()
+                    > 1
+            }
+            () if says("aborted") => self.any(|step| step.result.contains("could not serialize")),
             () if says("create the same object") => {
                 self.any(|step| step.has(&["create"]) && step.is_error())
             }

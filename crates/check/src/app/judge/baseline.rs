@@ -24,8 +24,7 @@ pub(crate) struct Baseline<'a> {
     /// The first run of each order so far: A first, B first, and any others.
     pub serial: Vec<Run>,
     pub references: References,
-    /// Whether the schedules in which B starts mirror those in which A does.
-    pub is_symmetric: bool,
+
     /// Whether one schedule can pass in one run and fail in the next.
     pub order_varies: bool,
     /// Whether two runs have shown that no statement carries a clock reading.
@@ -60,18 +59,13 @@ impl<'a> Baseline<'a> {
         let repeat = serial.pop_if(|last| last.plan == first_plan);
         let sends_no_time =
             repeat.as_ref().is_some_and(|repeat| repeatability::sends_no_time(&serial[0], repeat));
-        let is_mirrored = repeatability::is_symmetric(
-            &serial[0],
-            repeat.as_ref().unwrap_or(&serial[0]),
-            &serial[1],
-        );
-        let is_symmetric = cast.has_one_operation() && (is_mirrored || cast.is_identical());
+
         Self {
             cast,
             observer,
             serial,
             references,
-            is_symmetric,
+
             order_varies,
             sends_no_time,
             varied: BTreeSet::new(),

@@ -12,7 +12,7 @@ use crate::app::{
     },
     model::{
         ids::Role,
-        statement::{parsed::Label, reply::Reply, sql_facts::Kind},
+        statement::{parsed::Label, sql_facts::Kind},
         step::Step,
     },
     waits,
@@ -67,47 +67,6 @@ pub(crate) fn restart_reason(first: &Run, later: &Run) -> String {
         None => "a later run of the same statements ended differently, so it keeps state in memory"
             .to_owned(),
     }
-}
-
-/// Whether swapping the two operations changes no statement, login, setting or value, except for
-/// the values that also differ between `forward` and its `repeat`.
-pub(crate) fn is_symmetric(forward: &Run, repeat: &Run, backward: &Run) -> bool {
-    fn words(step: &Step) -> Vec<&str> {
-        let statement = &step.statement;
-        // The same text may read other rows, if a setting of the session names the user.
-        let result = if let Reply::Rows { first, .. } = &step.reply { &first[..] } else { &[] };
-        let texts = statement.clauses.values.iter().chain([&statement.full_text]).chain(result);
-        texts.flat_map(|it| it.split(|it: char| !it.is_alphanumeric())).collect()
-    }
-    let is_same = |[own, again, swapped]: [&Step; 3]| {
-        // Only the first run may have had to open and set up its connection.
-        let has_same_settings = [own.settings, again.settings].contains(&swapped.settings);
-        let [own_words, again, other] = [own, again, swapped].map(words);
-        let differs_only_by_chance = || {
-            other.len() == own_words.len()
-                && own_words
-                    .iter()
-                    .zip(&again)
-                    .zip(&other)
-                    .all(|((own, again), other)| own == other || own != again)
-        };
-        // Two values that were cut may differ in their rest.
-        let is_cut = own.statement.kind < Kind::Redis
-            && own.statement.clauses.filter_values.iter().any(|value| value.ends_with('…'));
-        own.statement.label() == swapped.statement.label()
-            && has_same_settings
-            && own.database == swapped.database
-            && !is_cut
-            && (own_words.len() != again.len() || differs_only_by_chance())
-    };
-    [(Role::A, Role::B), (Role::B, Role::A)].into_iter().all(|(role, other)| {
-        let [own, again, swapped] =
-            [forward.steps_of(role), repeat.steps_of(role), backward.steps_of(other)]
-                .map(Iterator::collect::<Vec<_>>);
-        own.len() == again.len()
-            && own.len() == swapped.len()
-            && (0..own.len()).all(|index| is_same([own[index], again[index], swapped[index]]))
-    })
 }
 
 /// Whether two runs of one order show that no statement carries a clock reading: they are seconds

@@ -74,9 +74,7 @@ pub(crate) struct Step {
     pub statement: Statement,
     /// The statements that opened its transaction, if it is the first of it.
     pub preamble: Vec<String>,
-    /// A hash of its session's login and settings.
-    #[serde(default)]
-    pub settings: u64,
+
     pub session: Option<SessionId>,
     pub stage: Stage,
     pub reply: Reply,

@@ -70,9 +70,10 @@ impl<'a> Cast<'a> {
         self.operations[0].name == self.operations[1].name
     }
 
-    /// Whether both send the very same request, as a double click does.
+    /// Whether both send the very same request, as a double click does. Only then do the
+    /// schedules in which B starts mirror those in which A does.
     pub(crate) fn is_identical(&self) -> bool {
-        self.has_one_operation() && self.operations[0].is_same_for_both_buyers()
+        self.is_retry || self.has_one_operation() && self.operations[0].is_same_for_both_buyers()
     }
 
     pub(crate) fn has_prepare(&self) -> bool {

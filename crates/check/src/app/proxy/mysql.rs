@@ -127,7 +127,6 @@ impl Relay<'_> {
             return self.refuse(refusal).await;
         }
         self.is_read_only = false;
-        self.session.settings.add_login(packets::user(login));
         self.server.send(login).await;
         loop {
             tokio::select! {

@@ -100,13 +100,6 @@ pub(crate) fn edit_login(packet: &mut [u8]) -> Option<u32> {
     (capabilities & TLS == 0).then_some(capabilities)
 }
 
-/// The user's name in a login, or in a `COM_CHANGE_USER`.
-pub(super) fn user(packet: &[u8]) -> Option<&[u8]> {
-    // A command has the sequence number 0.
-    let start = if *packet.get(HEADER - 1)? == 0 { 1 } else { 32 };
-    packet.get(HEADER + start..)?.split(|byte| *byte == 0).next()
-}
-
 /// The database in a login, or in a `COM_CHANGE_USER`.
 pub(super) fn database(packet: &[u8], capabilities: u32) -> Option<String> {
     let is_login = *packet.get(HEADER - 1)? != 0;
@@ -436,14 +429,6 @@ mod tests {
         let last = payloads.iter().position(|payload| responses.read(payload));
         assert_eq!(last, Some(payloads.len() - 1), "{payloads:?}");
         responses
-    }
-
-    #[test]
-    fn a_login_and_a_change_of_user_name_the_user() {
-        let login = [b"\x26\0\0\x01", &[0; 32][..], b"ann\0\x01x"].concat();
-        assert_eq!(user(&login), Some(&b"ann"[..]));
-        assert_eq!(user(b"\x07\0\0\0\x11bob\0\x01x"), Some(&b"bob"[..]));
-        assert_eq!(user(&login[..20]), None);
     }
 
     #[test]

@@ -144,7 +144,6 @@ impl Relay<'_> {
                 startup = messages::read_only_startup(&startup);
             }
         }
-        self.session.settings.add_login(messages::startup_parameters(&startup));
         self.server.send(&startup).await;
         loop {
             let response = self.server.next(message_length).await?;

@@ -28,19 +28,12 @@ pub(super) fn requests_encryption(message: &[u8]) -> bool {
     matches!(message, [0, 0, 0, 8, 4, 210, 22, 47 | 48])
 }
 
-/// The user, the database and the settings in a `StartupMessage`. The application's name is left
-/// out, because it often has a process id or a port.
-pub(super) fn startup_parameters(message: &[u8]) -> BTreeMap<String, String> {
-    // They follow the length and the protocol version.
-    let mut fields = Fields(message.get(8..).unwrap_or_default());
-    iter::from_fn(|| Some((fields.string()?, fields.string()?)))
-        .filter(|(name, _)| name != "application_name")
-        .collect()
-}
-
 /// The database of a `StartupMessage`, which defaults to the user's name.
 pub(super) fn startup_database(message: &[u8]) -> Option<String> {
-    let mut parameters = startup_parameters(message);
+    // The parameters follow the length and the protocol version.
+    let mut fields = Fields(message.get(8..).unwrap_or_default());
+    let mut parameters =
+        BTreeMap::from_iter(iter::from_fn(|| Some((fields.string()?, fields.string()?))));
     parameters.remove("database").filter(|name| !name.is_empty()).or(parameters.remove("user"))
 }
 
@@ -309,12 +302,6 @@ mod tests {
         let values =
             b"p\0s\0\0\x01\0\x01\0\x03\0\0\0\x04\0\0\x01\0\xff\xff\xff\xff\0\0\0\x02hi\0\0";
         [message(b'P', b"s\0SELECT $1\0\0\0"), message(b'B', values), message(b'E', b"p\0\0\0\0\0")]
-    }
-
-    #[test]
-    fn startup_parameters_lack_the_name_of_the_application() {
-        let startup = b"\0\0\0\x2d\0\x03\0\0application_name\0puma:4001\0user\0ann\0\0";
-        assert_eq!(startup_parameters(startup), [("user".to_owned(), "ann".to_owned())].into());
     }
 
     #[test]

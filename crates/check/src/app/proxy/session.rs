@@ -20,7 +20,6 @@ use crate::{
         proxy::{
             database_guard::ConnectionGuard,
             gate::{Admission, Gate, Queues, Rewrite, Ticket},
-            session_settings::SessionSettings,
         },
     },
     engine::resp::Closed,
@@ -43,7 +42,6 @@ pub(crate) struct Session {
     /// Whether it may have taken an advisory lock since its last reset.
     may_have_lock: bool,
     preamble: Vec<String>,
-    pub(super) settings: SessionSettings,
     /// The step in progress.
     step: Option<Ticket<StepIndex>>,
     /// The label of the statement in progress, if that is in the idle log.
@@ -71,7 +69,6 @@ impl Session {
             is_blocked: false,
             may_have_lock: false,
             preamble: Vec::new(),
-            settings: SessionSettings::default(),
             step: None,
             idle_label: None,
             is_claim: false,
@@ -144,9 +141,7 @@ impl Session {
             self.may_have_lock |= statement.facts.lock == Some(Lock::SessionAdvisory)
                 || statement.footprint.is_unknown;
         }
-        if statement.facts.is_setting && statement.kind <= Kind::Begin {
-            self.settings.add_statement(&statement.full_text);
-        }
+
         match statement.kind {
             Kind::Begin if self.preamble.len() < PREAMBLE_MAX => {
                 self.preamble.push(statement.text);
@@ -172,7 +167,6 @@ impl Session {
             slot,
             statement,
             preamble: mem::take(&mut self.preamble),
-            settings: self.settings.next_hash(),
             session: self.id,
             stage: Stage::Held,
             reply: Reply::default(),

@@ -79,12 +79,13 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
         (count > 1)
             .then(|| format!("{number} of {count}. The other shards have the other schedules")),
     );
-    let is_symmetric = check.pairs.iter().any(|it| it.baseline.is_symmetric);
+    let is_symmetric = check.pairs.iter().any(|it| it.baseline.cast.is_identical());
     add(
         "Symmetry",
         false,
-        is_symmetric
-            .then(|| "both copies send the same values, so only one was paused first".to_owned()),
+        is_symmetric.then(|| {
+            "both copies send the very same request, so only one was paused first".to_owned()
+        }),
     );
     let has_searched = project.replay.is_some()
         && check.pairs.iter().any(|it| !it.progress.is_replay && it.schedules() > 0);

@@ -39,8 +39,6 @@ enum Rank {
 /// Which schedules are still of interest.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Depth {
-    /// Single pauses before a write that an earlier read could have decided.
-    Suspicious,
     SinglePauses,
     All,
 }
@@ -49,6 +47,8 @@ pub(crate) enum Depth {
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Priority {
     pauses: usize,
+    /// Whether B starts, and sends what A does. Its values may still make a difference.
+    is_mirrored: bool,
     /// The sum of the ranks of the pauses.
     rank: usize,
     /// Defers the repeats of a loop, and shares the budget evenly between first pauses.
@@ -196,12 +196,20 @@ impl Explorer {
         {
             found.push((plan.with(last.id), Rank::Other as usize, 0));
         }
+        let labels = |(_, steps): &(Plan, Vec<TracedStep>)| {
+            let own = steps.iter().filter(|step| step.position == Position(0));
+            Vec::from_iter(own.map(|step| step.id.label))
+        };
+        let looks_symmetric =
+            matches!(&self.traces[..], [one, other, ..] if labels(one) == labels(other));
         for (plan, rank, round) in found {
             if self.candidates.contains_key(&plan) {
                 continue;
             }
             let discovered = self.candidates.len();
-            let priority = Priority { pauses: plan.pauses.len(), rank, round, discovered };
+            let is_mirrored = looks_symmetric && plan.order[0] == Role::B;
+            let priority =
+                Priority { pauses: plan.pauses.len(), is_mirrored, rank, round, discovered };
             // What a later run discovers is unknown to the other shards.
             if self.has_expanded || self.shard.owns(plan.pauses[0]) {
                 self.pending.insert((priority, plan.clone()));
@@ -253,7 +261,6 @@ impl Explorer {
 impl Priority {
     fn depth(&self) -> Depth {
         match self.pauses {
-            1 if self.rank < Rank::Other as usize => Depth::Suspicious,
             1 => Depth::SinglePauses,
             _ => Depth::All,
         }

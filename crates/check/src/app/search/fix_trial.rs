@@ -184,7 +184,7 @@ impl FixTrial<'_, '_> {
                     .filter(|pause| Some(pause.label) == label)
                     .for_each(|pause| pause.label = rewritten.statement.label());
             }
-            if first == Role::A || !self.baseline.is_symmetric {
+            if first == Role::A || !self.baseline.cast.is_identical() {
                 explorer.branch_from(&run.plan, &run.traced());
             }
             explorer.observe(&run.traced());

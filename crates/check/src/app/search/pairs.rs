@@ -15,7 +15,7 @@ use crate::{
         recording::saved_requests::SavedRequest,
         results::{
             check_result::{CheckResult, TestbedFacts},
-            pair_result::{PairResult, Skip},
+            pair_result::Skip,
         },
         run::{calibration::Calibration, enqueueing::may_enqueue, runner::Runner},
         search::{
@@ -296,13 +296,10 @@ impl<'a> Check<'a> {
                 pair
             }
         };
-        // A retry of symmetric actors has the same schedules as the pair before it.
-        let is_covered = |other: &PairResult<'_>| {
-            !other.baseline.cast.is_retry
-                && other.baseline.is_symmetric
-                && other.baseline.cast.names() == turn.cast.names()
-        };
-        let explores_pauses = !(turn.cast.is_retry && result.pairs.iter().any(is_covered));
+        // The retry of a request that is the same for both has the schedules of the pair before it.
+        let is_covered = turn.cast.operation(Role::A).is_same_for_both_buyers()
+            && result.project.replay.is_none();
+        let explores_pauses = !(turn.cast.is_retry && is_covered);
         let result = &mut result.pairs[pair];
         if result.skip.is_some() {
             return Ok(Turned::Ended);

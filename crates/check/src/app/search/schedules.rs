@@ -142,7 +142,7 @@ impl Search<'_, '_> {
         let baseline = &self.result.baseline;
         let mut explorer = Explorer::new(project.budget, project.shard);
         baseline.serial.iter().for_each(|run| explorer.observe(&run.traced()));
-        for run in &baseline.serial[..if baseline.is_symmetric { 1 } else { 2 }] {
+        for run in &baseline.serial[..if baseline.cast.is_identical() { 1 } else { 2 }] {
             explorer.branch_from(&run.plan, &pausable(run, &baseline.serial));
         }
         self.result.progress.coverage = explorer.coverage();

@@ -127,8 +127,7 @@ pub(crate) struct SqlFacts {
     pub notifies: bool,
     /// Whether it moves a sequence, with `setval`.
     pub sets_sequence: bool,
-    /// Whether it changes a setting of its session, such as the role or the schema.
-    pub is_setting: bool,
+
     /// Whether it asks MySQL how many rows the previous statement changed.
     pub reads_row_count: bool,
     pub is_rollback: bool,
@@ -183,8 +182,7 @@ impl SqlFacts {
             if_locked,
             notifies: begins(&["notify"]) || words().any(is_notify_function),
             sets_sequence: words().any(|word| word.is_call && word.name == "setval"),
-            is_setting: begins(&["set", "use"])
-                || words().any(|word| word.is_call && word.name == "set_config"),
+
             reads_row_count: has("row_count"),
             is_rollback: begins(&["rollback", "abort"]),
             has_savepoint: begins(&["rollback"]) && has("to"),
