@@ -1,13 +1,13 @@
 //! What the user asks for: the flags, `locklab.toml`, and the commands that write a first project.
 
 pub(crate) mod accepted;
-pub(crate) mod cast;
 pub(crate) mod cli_flags;
 pub(crate) mod dotenv;
 pub(crate) mod example;
 pub(crate) mod ignored_data;
 pub(crate) mod init;
 pub(crate) mod operation;
+pub(crate) mod operation_pair;
 pub(crate) mod prerequisites;
 pub(crate) mod rails_databases;
 pub(crate) mod recorded_request;

@@ -38,7 +38,7 @@ use crate::{
         project::prerequisites::{self, Package},
         proxy::{gate::Gate, session::Session},
     },
-    engine::{inconclusive::Measured, resp::Closed},
+    engine::{inconclusive::Fallible, resp::Closed},
 };
 
 const CONNECTIONS_MAX: usize = 150;
@@ -60,7 +60,7 @@ pub(crate) async fn start(
     protocol: Protocol,
     gate: &Gate,
     slot: Option<Slot>,
-) -> Measured<SocketAddr> {
+) -> Fallible<SocketAddr> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
     let address = listener.local_addr()?;
     let gate = gate.clone();

@@ -1,9 +1,9 @@
 //! The report: typed content, which is built once from the results, and its renderings.
 
-mod advice;
 mod advice_text;
 mod content;
 pub(crate) mod document;
+mod finding_content;
 pub(crate) mod finding_title;
 mod gaps_and_excuses;
 mod headline;

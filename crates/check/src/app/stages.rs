@@ -14,7 +14,7 @@ use crate::{
         model::{ids::Slot, verdict::Severity},
         project::{
             accepted::{self, Fingerprint},
-            cast::Cast,
+            operation_pair::OperationPair,
             settings::Project,
         },
         proxy::public_relay::PublicRelay,
@@ -28,7 +28,7 @@ use crate::{
         },
     },
     engine::{
-        inconclusive::{Inconclusive, Measured, unless_stopped},
+        inconclusive::{Fallible, Inconclusive, unless_stopped},
         process_group::reap_after,
     },
 };
@@ -48,7 +48,7 @@ pub(super) async fn with_outside_servers(
     project: &Project,
     stop: &CancellationToken,
     listener: &Listener<'_>,
-) -> Measured<AppReport> {
+) -> Fallible<AppReport> {
     let mut forwarders = JoinSet::new();
     for &port in project.allowed_ports.iter().filter(|_| isolation::is_active()) {
         isolation::forward(&mut forwarders, port, ("localhost".to_owned(), port)).await?;
@@ -86,8 +86,8 @@ pub(super) async fn with_outside_servers(
 /// Ends the check when a command tries another database, even if that command ignores the error.
 async fn unless_refused(
     server: Option<&ExternalServer>,
-    check: impl Future<Output = Measured<AppReport>>,
-) -> Measured<AppReport> {
+    check: impl Future<Output = Fallible<AppReport>>,
+) -> Fallible<AppReport> {
     let Some(server) = server else { return check.await };
     tokio::select! {
         biased;
@@ -102,7 +102,7 @@ async fn attempt_until_done(
     stop: &CancellationToken,
     listener: &Listener<'_>,
     public: Vec<TcpListener>,
-) -> Measured<AppReport> {
+) -> Fallible<AppReport> {
     let report = attempt(context, stop, listener, public).await;
     let Some(reason) = context.copy_reason() else { return report };
     context.notify(&format!(
@@ -117,7 +117,7 @@ async fn attempt(
     stop: &CancellationToken,
     listener: &Listener<'_>,
     public: Vec<TcpListener>,
-) -> Measured<AppReport> {
+) -> Fallible<AppReport> {
     let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
     let testbed = &check.runners[0].testbed;
     let mut relay = PublicRelay::start(
@@ -172,11 +172,11 @@ async fn search(
     check: &mut Check<'_>,
     stop: &CancellationToken,
     listener: &Listener<'_>,
-) -> Measured<AppReport> {
+) -> Fallible<AppReport> {
     let context = check.context;
     let had_undo_log = context.copy_reason().is_none();
     let is_first = Cell::new(true);
-    let announce = |finding: &Finding, cast: &Cast<'_>| {
+    let announce = |finding: &Finding, operations: &OperationPair<'_>| {
         let hint = if is_first.replace(false) {
             " The check goes on; Ctrl-C prints the report so far."
         } else {
@@ -185,7 +185,7 @@ async fn search(
         context.notify(&format!(
             "Found `{}`. {}{hint}",
             finding.harm.verdict,
-            finding_title::headline(finding, cast)
+            finding_title::headline(finding, operations)
         ));
     };
     let searched = unless_stopped(stop, Box::pin(check.search(&announce))).await;
@@ -229,7 +229,8 @@ pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
                 other.covers(&fingerprint) && other.statements == fingerprint.statements
             });
         if !is_known {
-            let title = finding_title::headline(finding, &result.pairs[place.pair].baseline.cast);
+            let title =
+                finding_title::headline(finding, &result.pairs[place.pair].baseline.operations);
             new.push((fingerprint, title));
         }
     }

@@ -8,7 +8,7 @@ use tokio_util::sync::CancellationToken;
 #[derive(Debug)]
 pub(crate) struct Inconclusive(pub String);
 
-pub(crate) type Measured<T> = Result<T, Inconclusive>;
+pub(crate) type Fallible<T> = Result<T, Inconclusive>;
 
 impl<E: Error> From<E> for Inconclusive {
     fn from(error: E) -> Self {
@@ -16,14 +16,14 @@ impl<E: Error> From<E> for Inconclusive {
     }
 }
 
-pub(crate) fn inconclusive<T>(reason: impl Into<String>) -> Measured<T> {
+pub(crate) fn inconclusive<T>(reason: impl Into<String>) -> Fallible<T> {
     Err(Inconclusive(reason.into()))
 }
 
 /// Runs `work`, unless the user interrupts it.
 pub(crate) async fn unless_stopped<T>(
     stop: &CancellationToken,
-    work: impl Future<Output = Measured<T>>,
-) -> Measured<T> {
+    work: impl Future<Output = Fallible<T>>,
+) -> Fallible<T> {
     stop.run_until_cancelled(work).await.unwrap_or_else(|| inconclusive("interrupted"))
 }

@@ -18,7 +18,7 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     engine::{
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         redis_command::KeyId,
     },
     lock::timestamps,
@@ -131,7 +131,7 @@ impl Keyspace {
         server: &Embedded,
         lease: Duration,
         is_pinned: bool,
-    ) -> Measured<Self> {
+    ) -> Fallible<Self> {
         let config = AsyncConnectionConfig::new()
             .set_connection_timeout(TIMEOUT)
             .set_response_timeout(TIMEOUT);
@@ -156,7 +156,7 @@ impl Keyspace {
 
     /// Gives each pinned lease a realistic TTL until the next [`Self::observe`]: what would be left
     /// of it, but enough for one command, and less than a renewal would set.
-    pub(crate) async fn unpin(&mut self) -> Measured<()> {
+    pub(crate) async fn unpin(&mut self) -> Fallible<()> {
         if !self.is_pinned || self.is_watched {
             return Ok(());
         }
@@ -181,7 +181,7 @@ impl Keyspace {
     }
 
     /// Takes a snapshot, and returns the effects of the command that was sent at `sent`.
-    pub(crate) async fn observe(&mut self, sent: Instant) -> Measured<Changes> {
+    pub(crate) async fn observe(&mut self, sent: Instant) -> Fallible<Changes> {
         let effects = self.snapshot(if self.is_pinned { "pin" } else { "look" }, sent).await;
         self.has_stalled |= self.unpinned_until.take().is_some_and(|until| until <= Instant::now())
             || self.is_pinned && sent.elapsed() >= self.lease.mul_f64(STALL);
@@ -189,12 +189,12 @@ impl Keyspace {
     }
 
     /// Ends every lease now.
-    pub(crate) async fn expire(&mut self) -> Measured<()> {
+    pub(crate) async fn expire(&mut self) -> Fallible<()> {
         self.snapshot("expire", Instant::now()).await.map(drop)
     }
 
     /// Returns the server to the state in which it started.
-    pub(crate) async fn reset(&mut self) -> Measured<()> {
+    pub(crate) async fn reset(&mut self) -> Fallible<()> {
         let mut pipeline = redis::pipe();
         // First, so that no command of a killed worker arrives afterwards.
         pipeline.cmd("CLIENT").arg(&["KILL", "TYPE", "normal"]).cmd("FLUSHALL");
@@ -204,7 +204,7 @@ impl Keyspace {
         Ok(())
     }
 
-    async fn snapshot(&mut self, action: &str, sent: Instant) -> Measured<Changes> {
+    async fn snapshot(&mut self, action: &str, sent: Instant) -> Fallible<Changes> {
         let mut call = SNAPSHOT.prepare_invoke();
         call.arg(action);
         let snapshot: Option<(i64, Vec<Row>)> = call.invoke_async(&mut self.connection).await?;

@@ -10,7 +10,7 @@ use tokio::time::Duration;
 
 use crate::{
     engine::{
-        inconclusive::Measured,
+        inconclusive::Fallible,
         redis_command::KeyId,
         redis_link::Link,
         resp::{Closed, Frame},
@@ -57,7 +57,7 @@ pub(crate) fn is_parked(key: &Key) -> bool {
 }
 
 /// Keeps a key from expiring. Returns whether it still existed.
-pub(crate) async fn park(keyspace: &mut Keyspace, (db, name): &KeyId) -> Measured<bool> {
+pub(crate) async fn park(keyspace: &mut Keyspace, (db, name): &KeyId) -> Fallible<bool> {
     let mut pipeline = redis::pipe();
     pipeline.cmd("SELECT").arg(*db).ignore().cmd("PEXPIREAT").arg(name).arg(PARKED_UNTIL);
     let (exists,) = pipeline.query_async(&mut keyspace.connection).await?;

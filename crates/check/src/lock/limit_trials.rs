@@ -12,7 +12,7 @@ use tokio::time::{self, Duration, Instant};
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
     },
     lock::{
         lock_profile::Profile,
@@ -51,7 +51,7 @@ pub(crate) fn faults(trial: Trial, profile: &Profile) -> Vec<Fault> {
 }
 
 /// Leases are pinned in this trial, because it does not depend on time.
-pub(crate) async fn lost_reply(case: &mut Case<'_>, fault: Fault) -> Measured<Finding> {
+pub(crate) async fn lost_reply(case: &mut Case<'_>, fault: Fault) -> Fallible<Finding> {
     case.fill_permits().await?;
     let first = case.worker(fault).await?;
     first
@@ -73,7 +73,7 @@ pub(crate) async fn lost_reply(case: &mut Case<'_>, fault: Fault) -> Measured<Fi
     Ok(Finding { blocks_for: ttl.or(Some(Duration::MAX)), ..finding })
 }
 
-pub(crate) async fn run(case: &mut Case<'_>, trial: Trial) -> Measured<Finding> {
+pub(crate) async fn run(case: &mut Case<'_>, trial: Trial) -> Fallible<Finding> {
     let profile = case.profile;
     let standby = standby(case, trial).await?;
     case.fill_permits().await?;
@@ -134,7 +134,7 @@ pub(crate) async fn run(case: &mut Case<'_>, trial: Trial) -> Measured<Finding> 
 }
 
 /// Prepares the server that will replace Redis.
-async fn standby(case: &mut Case<'_>, trial: Trial) -> Measured<Option<Deployment>> {
+async fn standby(case: &mut Case<'_>, trial: Trial) -> Fallible<Option<Deployment>> {
     if !loses_data(trial) {
         return Ok(None);
     }
@@ -149,7 +149,7 @@ async fn standby(case: &mut Case<'_>, trial: Trial) -> Measured<Option<Deploymen
 }
 
 /// Whether a worker stays out because no replica acknowledges its `WAIT`.
-async fn rejects_unreplicated_lock(worker: &Worker, profile: &Profile) -> Measured<bool> {
+async fn rejects_unreplicated_lock(worker: &Worker, profile: &Profile) -> Fallible<bool> {
     worker.until("send WAIT", |it| it.steps.iter().any(|step| step.name == "WAIT")).await?;
     match worker.attempt(profile).await {
         Ok(attempt) => Ok(attempt != Attempt::Entered),
@@ -169,7 +169,7 @@ async fn inject(
     trial: Trial,
     holder: &Worker,
     standby: Option<Deployment>,
-) -> Measured<()> {
+) -> Fallible<()> {
     if trial == Trial::LateWrite {
         holder.finish_work();
         holder.until("call $LOCKLAB/write", |it| it.wrote.is_some()).await?;
@@ -199,7 +199,7 @@ async fn inject(
 }
 
 /// Waits until the lock's keys are gone, or have outlived [`LEASES`] TTLs.
-async fn await_expiry(case: &Case<'_>, trial: Trial, holder: &Worker) -> Measured<()> {
+async fn await_expiry(case: &Case<'_>, trial: Trial, holder: &Worker) -> Fallible<()> {
     let began = Instant::now();
     let ttl = case.profile.awaitable_ttl()?;
     while began.elapsed() < ttl.mul_f64(LEASES) {
@@ -219,7 +219,7 @@ async fn await_expiry(case: &Case<'_>, trial: Trial, holder: &Worker) -> Measure
 
 /// Sends a contender now, and another one [`LEASES`] TTLs after the fault. Returns the one that
 /// enters.
-async fn contender(case: &mut Case<'_>, injected: Instant) -> Measured<Option<Rc<Worker>>> {
+async fn contender(case: &mut Case<'_>, injected: Instant) -> Fallible<Option<Rc<Worker>>> {
     loop {
         let started = Instant::now();
         let contender = case.worker(Fault::None).await?;
@@ -242,7 +242,7 @@ async fn contender(case: &mut Case<'_>, injected: Instant) -> Measured<Option<Rc
 }
 
 /// Confirms that the holder was subject to the fault, and to nothing else.
-fn check_fault(profile: &Profile, trial: Trial, holder: &Worker, since: Instant) -> Measured<()> {
+fn check_fault(profile: &Profile, trial: Trial, holder: &Worker, since: Instant) -> Fallible<()> {
     let history = holder.get(History::clone);
     let ttl = profile.ttl.unwrap_or_default();
     if let Some(violation) = history.violation {
@@ -276,7 +276,7 @@ fn renewed(profile: &Profile, holder: &Worker) -> Instant {
 }
 
 /// Ends the holder's work, and waits until it writes or exits. Returns when it had all the facts.
-async fn resume(trial: Trial, holder: &Worker) -> Measured<Instant> {
+async fn resume(trial: Trial, holder: &Worker) -> Fallible<Instant> {
     let has_decided = |it: &History| it.wrote.is_some() || it.exited.is_some();
     let resumed = Instant::now();
     holder.finish_work();

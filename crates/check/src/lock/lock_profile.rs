@@ -5,7 +5,7 @@ use tokio::time::Duration;
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         redis_command::KeyId,
     },
     lock::{
@@ -191,7 +191,7 @@ impl Profile {
     }
 
     /// The lease duration, for a case that has to wait for it.
-    pub(crate) fn awaitable_ttl(&self) -> Measured<Duration> {
+    pub(crate) fn awaitable_ttl(&self) -> Fallible<Duration> {
         match self.ttl {
             Some(ttl) if ttl <= TTL_MAX => Ok(ttl),
             Some(ttl) => inconclusive(format!(

@@ -7,7 +7,7 @@ use tokio::time::{self, Duration, Instant};
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Inconclusive, Measured, inconclusive},
+        inconclusive::{Fallible, Inconclusive, inconclusive},
         redis_command::KeyId,
         text::shorten,
     },
@@ -35,7 +35,7 @@ type Keys = BTreeMap<KeyId, Key>;
 pub(crate) async fn measure(
     args: &CheckArgs,
     progress: &dyn Fn(String),
-) -> Measured<(Profile, ServerVersion)> {
+) -> Fallible<(Profile, ServerVersion)> {
     let mut setup = Profile::default();
     let mut tries = 0;
     loop {
@@ -84,7 +84,7 @@ pub(crate) async fn measure(
 }
 
 /// A run-once guard may name its period. A lock that does cannot pass, and no schedule shows why.
-fn reject_clock_keys(args: &CheckArgs, first: &Profile, second: &Profile) -> Measured<()> {
+fn reject_clock_keys(args: &CheckArgs, first: &Profile, second: &Profile) -> Fallible<()> {
     let is_shared = |key: &&KeyId| first.keys.iter().any(|it| clock_keys::have_same_stem(it, key));
     let mut keys = second.keys.iter().filter(is_shared).filter(|_| !args.once);
     let Some((key, period)) = keys.find_map(|it| Some((it, clock_keys::period_in(&it.1)?))) else {
@@ -104,7 +104,7 @@ fn reject_clock_keys(args: &CheckArgs, first: &Profile, second: &Profile) -> Mea
 ///
 /// # Errors
 /// It now uses another key, so the search did not test one lock.
-pub(crate) async fn confirm_keys(context: &Context<'_>) -> Measured<()> {
+pub(crate) async fn confirm_keys(context: &Context<'_>) -> Fallible<()> {
     let Profile { keys: before, stable_keys, .. } = context.profile;
     let Some(old) = before.first().filter(|_| !stable_keys.is_empty()) else { return Ok(()) };
     let held = async {
@@ -138,7 +138,7 @@ async fn with_all_permits(
     args: &CheckArgs,
     mut profile: Profile,
     progress: &dyn Fn(String),
-) -> Measured<Profile> {
+) -> Fallible<Profile> {
     if args.holders == 1 {
         return Ok(profile);
     }
@@ -170,7 +170,7 @@ fn sends_wait(history: &History) -> bool {
     history.steps.iter().any(|step| step.name == "WAIT")
 }
 
-async fn profile_uncontended(case: &mut Case<'_>) -> Measured<Profile> {
+async fn profile_uncontended(case: &mut Case<'_>) -> Fallible<Profile> {
     let worker = case.worker(Fault::None).await?;
     let lacks_replica = |it: &History| sends_wait(it) && !case.profile.needs_replica;
     worker.until("call $LOCKLAB/read", |it| it.entered.is_some() || lacks_replica(it)).await?;
@@ -319,7 +319,7 @@ fn warnings(
     warnings
 }
 
-async fn keys(case: &Case<'_>) -> Measured<Keys> {
+async fn keys(case: &Case<'_>) -> Fallible<Keys> {
     let mut keyspace = case.keyspace.lock().await;
     keyspace.observe(Instant::now()).await?;
     Ok(keyspace.keys.clone())

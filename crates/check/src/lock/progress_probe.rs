@@ -8,7 +8,7 @@ use tokio::time::{self, Duration, Instant};
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         redis_command::KeyId,
     },
     lock::{
@@ -47,7 +47,7 @@ pub(crate) async fn after_release(
     case: &mut Case<'_>,
     waiters: &[Rc<Worker>],
     free: &FreeStates,
-) -> Measured<Progress> {
+) -> Fallible<Progress> {
     for waiter in waiters {
         waiter.history.send_modify(History::unschedule);
         waiter.finish_work();
@@ -109,7 +109,7 @@ pub(crate) async fn after_expiry(
     case: &mut Case<'_>,
     survivors: &[Rc<Worker>],
     free: &FreeStates,
-) -> Measured<Progress> {
+) -> Fallible<Progress> {
     for survivor in survivors {
         survivor.crash().await?;
     }
@@ -181,7 +181,7 @@ async fn probe(
     case: &mut Case<'_>,
     free: &FreeStates,
     permits: usize,
-) -> Measured<Result<(), Rc<Worker>>> {
+) -> Fallible<Result<(), Rc<Worker>>> {
     let is_brief = |ttl: Duration| ttl < PINNED.start;
     if case.keyspace.lock().await.keys.values().any(|key| key.ttl.is_some_and(is_brief)) {
         time::sleep(PINNED.start).await;

@@ -9,7 +9,7 @@ use tokio::time::Instant;
 
 use crate::{
     engine::{
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         redis_command::KeyId,
     },
     lock::{
@@ -105,7 +105,7 @@ impl<'a> Record<'a> {
     ///
     /// # Errors
     /// Workers overlapped, but a lease may have ended by the clock.
-    pub(crate) fn violation(&self) -> Measured<Option<Violation>> {
+    pub(crate) fn violation(&self) -> Fallible<Option<Violation>> {
         let mut sections: Vec<_> = self.workers.iter().filter_map(|it| self.section(it)).collect();
         sections.sort_by_key(|section| section.from);
         let mut is_doubtful = false;
@@ -477,7 +477,7 @@ impl<'a> Record<'a> {
         &self,
         sections: &[Section<'_>],
         stale: &Section<'_>,
-    ) -> Measured<Option<Violation>> {
+    ) -> Fallible<Option<Violation>> {
         let worker = stale.worker;
         let Some(wrote) = worker.wrote else { return Ok(None) };
         for step in worker.steps.iter().filter(|step| stale.is_stale_at(step.finished())) {

@@ -18,7 +18,7 @@ use self::{
     schedules::{EXPIRIES_MAX, Observation, RateTrial, Schedule},
 };
 use crate::{
-    engine::inconclusive::{Measured, inconclusive},
+    engine::inconclusive::{Fallible, inconclusive},
     lock::{
         args::CheckArgs,
         lock_profile::Profile,
@@ -38,7 +38,7 @@ pub(crate) async fn check(
     args: &CheckArgs,
     rate: Rate,
     progress: &dyn Fn(String),
-) -> Measured<Report> {
+) -> Fallible<Report> {
     let mut report = Report::new("check");
     progress("Running the worker alone".to_owned());
     let (profile, expiring_keys, version) = measure(args, progress).await?;
@@ -80,7 +80,7 @@ pub(crate) async fn check(
 async fn measure(
     args: &CheckArgs,
     progress: &dyn Fn(String),
-) -> Measured<(Profile, usize, ServerVersion)> {
+) -> Fallible<(Profile, usize, ServerVersion)> {
     let empty = Profile::default();
     let context = Context::new(args, &empty, progress);
     let mut case = Case::start(&context, false).await?;
@@ -127,7 +127,7 @@ async fn run(
     context: &Context<'_>,
     limiter: &Limiter,
     schedule: Schedule,
-) -> Measured<Observation> {
+) -> Fallible<Observation> {
     let is_repeated = Cell::new(false);
     let once = async || Box::pin(schedule.run(context, limiter, is_repeated.replace(true))).await;
     context.retry_if_inconclusive(schedule.trial(), once).await

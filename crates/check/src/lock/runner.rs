@@ -12,7 +12,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{
     engine::{
-        inconclusive::{Inconclusive, Measured, inconclusive, unless_stopped},
+        inconclusive::{Fallible, Inconclusive, inconclusive, unless_stopped},
         process_group::reap_after,
     },
     lock::{
@@ -54,7 +54,7 @@ async fn check(
     args: &CheckArgs,
     stop: &CancellationToken,
     progress: &dyn Fn(String),
-) -> Measured<Report> {
+) -> Fallible<Report> {
     if let Some(rate) = args.rate {
         return unless_stopped(stop, Box::pin(rate::check(args, rate, progress))).await;
     }

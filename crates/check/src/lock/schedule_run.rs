@@ -5,7 +5,7 @@ use tokio::time;
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         scheduler,
     },
     lock::{
@@ -27,7 +27,7 @@ const WAITS_MAX: u32 = 6;
 
 /// # Errors
 /// The workers did not follow the schedule, or a stall leaves the result open.
-pub(crate) async fn run(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
+pub(crate) async fn run(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Fallible<Run> {
     let mut case = Case::start(context, plan.timing.is_none()).await?;
     case.keeps_cpu = plan.timing.is_none();
     // Each wait has a deadline, but a worker that keeps sending can chain any number of them.
@@ -39,7 +39,7 @@ pub(crate) async fn run(context: &Context<'_>, plan: &Plan, free: &FreeStates) -
     Ok(run)
 }
 
-async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
+async fn run_in(case: &mut Case<'_>, plan: &Plan, free: &FreeStates) -> Fallible<Run> {
     if let Some(timing) = plan.timing {
         return Ok(Run { faults: plan.faults(), ..Box::pin(timed_run::run(case, timing)).await? });
     }

@@ -11,7 +11,7 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     engine::{
-        inconclusive::{Inconclusive, Measured, inconclusive},
+        inconclusive::{Fallible, Inconclusive, inconclusive},
         scheduler::{Actor, State, System},
     },
     lock::{
@@ -97,7 +97,7 @@ pub(crate) struct ScheduledWorkers<'a, 'c> {
 
 impl<'a, 'c> ScheduledWorkers<'a, 'c> {
     /// Launches the workers together if it can, so that none holds a lease while another boots.
-    pub(crate) async fn start(case: &'a mut Case<'c>, schedule: &Schedule) -> Measured<Self> {
+    pub(crate) async fn start(case: &'a mut Case<'c>, schedule: &Schedule) -> Fallible<Self> {
         case.fill_permits().await?;
         // A worker that is launched early reads its clock early.
         let is_timed = case.profile.has_timestamps
@@ -124,7 +124,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
     }
 
     /// The workers that have started and not ended. Those that were stopped run again.
-    pub(crate) async fn survivors(&mut self) -> Measured<Vec<Rc<Worker>>> {
+    pub(crate) async fn survivors(&mut self) -> Fallible<Vec<Rc<Worker>>> {
         let mut survivors = Vec::new();
         for actor in 0..self.slots.len() {
             self.thaw(actor);
@@ -139,7 +139,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
         Ok(survivors)
     }
 
-    fn worker(&self, actor: Actor) -> Measured<Rc<Worker>> {
+    fn worker(&self, actor: Actor) -> Fallible<Rc<Worker>> {
         self.slots[actor]
             .worker
             .clone()
@@ -248,7 +248,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
     }
 
     /// Waits briefly for the worker to do something, and measures whether its process sleeps.
-    async fn observe(&mut self, actor: Actor, worker: &Worker) -> Measured<()> {
+    async fn observe(&mut self, actor: Actor, worker: &Worker) -> Fallible<()> {
         self.thaw(actor);
         let events = |it: &History| {
             (it.last_sent, it.steps.len(), it.called_read, it.called_write, it.exited, it.open)
@@ -320,7 +320,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
     }
 
     /// Delivers a command, and adds its result to `facts`.
-    async fn deliver(&mut self, actor: Actor, index: usize, facts: &mut StepFacts) -> Measured<()> {
+    async fn deliver(&mut self, actor: Actor, index: usize, facts: &mut StepFacts) -> Fallible<()> {
         let worker = self.worker(actor)?;
         facts.is_timer_driven = self.slots[actor].works_until.is_none()
             && worker.get(|it| self.case.profile.is_sent_by_timer(it, index));
@@ -359,7 +359,7 @@ impl<'a, 'c> ScheduledWorkers<'a, 'c> {
     }
 
     /// Ends every lease, on behalf of the worker whose step comes next.
-    async fn expire(&mut self, worker: &Worker) -> Measured<()> {
+    async fn expire(&mut self, worker: &Worker) -> Fallible<()> {
         if self.case.profile.expires_by_wall_clock {
             tokio::time::sleep(FREEZE_AFTER).await;
             self.freeze_held(Actor::MAX);
@@ -381,7 +381,7 @@ impl System for ScheduledWorkers<'_, '_> {
         actor
     }
 
-    async fn state(&mut self, actor: Actor) -> Measured<State<Label>> {
+    async fn state(&mut self, actor: Actor) -> Fallible<State<Label>> {
         if !self.slots[actor].has_started {
             self.slots[actor].pending = Some(Pending::Start);
             return Ok(State::Ready(Label::Start));
@@ -404,7 +404,7 @@ impl System for ScheduledWorkers<'_, '_> {
         }
     }
 
-    async fn perform(&mut self, actor: Actor) -> Measured<()> {
+    async fn perform(&mut self, actor: Actor) -> Fallible<()> {
         let mut facts = self.step_facts(actor);
         let now = Some(Instant::now());
         self.slots[actor].asleep = Duration::ZERO;
@@ -435,7 +435,7 @@ impl System for ScheduledWorkers<'_, '_> {
         Ok(())
     }
 
-    async fn inject(&mut self, actor: Actor, action: &Action) -> Measured<()> {
+    async fn inject(&mut self, actor: Actor, action: &Action) -> Fallible<()> {
         self.is_clean &= matches!(action, Action::AwaitAcquireResult | Action::WorkUntilRenewal);
         if self.slots[actor].worker.is_none() {
             let fault = match *action {
@@ -482,7 +482,7 @@ impl System for ScheduledWorkers<'_, '_> {
         Ok(())
     }
 
-    async fn wake(&mut self, actors: &[Actor]) -> Measured<Option<Actor>> {
+    async fn wake(&mut self, actors: &[Actor]) -> Fallible<Option<Actor>> {
         let timeout = self.case.args.patience;
         // After a fault, a waiter may never be notified, and the progress check takes over.
         let limit = if self.is_clean {

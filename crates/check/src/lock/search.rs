@@ -10,7 +10,7 @@ use futures_util::{
 use tokio::sync::Notify;
 
 use crate::{
-    engine::{inconclusive::Measured, scheduler::frontier::Frontier},
+    engine::{inconclusive::Fallible, scheduler::frontier::Frontier},
     lock::{
         deviations::{self, Candidate, Goal, Plan, RANK_NEW_PATH, RANK_NEW_STEP, RANK_START},
         kind_hint,
@@ -28,7 +28,7 @@ use crate::{
 const REPLAYS_MAX: usize = 3;
 
 /// A running schedule, which returns its number in the order of starts.
-type Running<'a> = LocalBoxFuture<'a, (usize, Plan, Measured<Run>)>;
+type Running<'a> = LocalBoxFuture<'a, (usize, Plan, Fallible<Run>)>;
 
 pub(crate) struct Search<'a> {
     context: &'a Context<'a>,
@@ -36,7 +36,7 @@ pub(crate) struct Search<'a> {
     frontier: Frontier<Goal, Plan>,
     running: FuturesUnordered<Running<'a>>,
     /// Results that have not been used yet, by number.
-    finished: BTreeMap<usize, (Plan, Measured<Run>)>,
+    finished: BTreeMap<usize, (Plan, Fallible<Run>)>,
     started: usize,
     /// The numbers of the schedules that may wait for all of `--patience`.
     blocking_schedules: Vec<usize>,
@@ -246,7 +246,7 @@ async fn without_faults(context: &Context<'_>, plan: &Plan, free: &FreeStates) -
     run().await.filter(|replay| replay.trial() == Some(trial))
 }
 
-async fn run_with_retry(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Measured<Run> {
+async fn run_with_retry(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Fallible<Run> {
     context
         .retry_if_inconclusive(plan.trial, async || {
             Box::pin(schedule_run::run(context, plan, free)).await

@@ -7,7 +7,7 @@ use tokio::time::Duration;
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Inconclusive, Measured},
+        inconclusive::{Fallible, Inconclusive},
     },
     lock::{
         advice,
@@ -61,7 +61,7 @@ pub(crate) struct SearchResults {
 }
 
 impl SearchResults {
-    pub(crate) fn add(&mut self, plan: Plan, run: Measured<Run>) {
+    pub(crate) fn add(&mut self, plan: Plan, run: Fallible<Run>) {
         let coverage = self.coverage.entry(plan.trial).or_default();
         let run = match run {
             Ok(run) => run,

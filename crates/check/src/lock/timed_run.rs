@@ -10,7 +10,7 @@ use tokio::time::{self, Duration, Instant};
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
     },
     lock::{
         advice::DEADLINE_PER_PERMIT,
@@ -64,7 +64,7 @@ pub(crate) fn applies(timing: Timing, context: &Context<'_>) -> bool {
     false
 }
 
-pub(crate) async fn run(case: &mut Case<'_>, timing: Timing) -> Measured<Run> {
+pub(crate) async fn run(case: &mut Case<'_>, timing: Timing) -> Fallible<Run> {
     let ttl = case.profile.awaitable_ttl()?;
     let lease = case.profile.lease.map_or(ttl, |lease| lease.min(ttl));
     // A stored deadline is measured a little short.
@@ -83,7 +83,7 @@ async fn staggered(
     timing: Timing,
     mut lease: Duration,
     period: Duration,
-) -> Measured<Run> {
+) -> Fallible<Run> {
     let old = case.holder(Fault::None).await?;
     let began = Instant::now();
     let boots = old.get(|it| it.started.elapsed()) * u32::from(case.args.holders);
@@ -120,7 +120,7 @@ async fn staggered(
 }
 
 /// A worker waits for half a lease. Its own lease must begin when it gets the lock.
-async fn long_wait(case: &mut Case<'_>, lease: Duration, period: Duration) -> Measured<Run> {
+async fn long_wait(case: &mut Case<'_>, lease: Duration, period: Duration) -> Fallible<Run> {
     let mut holders = Vec::new();
     for _ in 0..case.args.holders {
         holders.push(case.holder(Fault::None).await?);
@@ -151,7 +151,7 @@ async fn long_wait(case: &mut Case<'_>, lease: Duration, period: Duration) -> Me
 }
 
 /// Starts up to `contenders` workers, and returns the first that is a holder too many.
-async fn find_excess_holder(case: &mut Case<'_>, contenders: u8) -> Measured<Option<Rc<Worker>>> {
+async fn find_excess_holder(case: &mut Case<'_>, contenders: u8) -> Fallible<Option<Rc<Worker>>> {
     for _ in 0..contenders {
         let contender = case.worker(Fault::None).await?;
         if contender.attempt(case.profile).await? != Attempt::Entered {
@@ -173,7 +173,7 @@ fn overlap(
     lease: Duration,
     cause: &str,
     fix: &str,
-) -> Measured<Run> {
+) -> Fallible<Run> {
     let at = intruder.get(|it| it.entered).unwrap_or_else(Instant::now);
     let workers = case.histories();
     let is_valid = |it: &&History| {
@@ -208,7 +208,7 @@ fn lease_start(holder: &History, profile: &Profile) -> Instant {
 
 /// A holder is killed. Rounds of workers keep acquiring and releasing, until one round gets all
 /// permits.
-async fn traffic(case: &mut Case<'_>, period: Duration) -> Measured<Run> {
+async fn traffic(case: &mut Case<'_>, period: Duration) -> Fallible<Run> {
     let profile = case.profile;
     let dead = case.holder(Fault::None).await?;
     let key_ttl = case.lock_ttl().await?.filter(|_| !profile.has_timestamps);
@@ -258,7 +258,7 @@ async fn take_permits(
     case: &mut Case<'_>,
     period: Duration,
     is_exact: bool,
-) -> Measured<Option<Rc<Worker>>> {
+) -> Fallible<Option<Rc<Worker>>> {
     for _ in 0..case.args.holders {
         let worker = case.worker(Fault::None).await?;
         if is_exact {
@@ -277,7 +277,7 @@ async fn take_permits(
 }
 
 /// Lets holders and waiters finish. A killed waiter might leave an entry that blocks others.
-async fn end_round(workers: &[Rc<Worker>], period: Duration) -> Measured<()> {
+async fn end_round(workers: &[Rc<Worker>], period: Duration) -> Fallible<()> {
     for worker in workers {
         worker.finish_work();
     }
@@ -304,7 +304,7 @@ fn has_traffic_gap(case: &Case<'_>, until: Instant, period: Duration) -> bool {
 }
 
 /// The finding that `refused`, of the round that begins with worker `first`, found no permit.
-fn blocked(case: &Case<'_>, refused: &Worker, began: Instant, first: usize) -> Measured<Run> {
+fn blocked(case: &Case<'_>, refused: &Worker, began: Instant, first: usize) -> Fallible<Run> {
     let mut workers = case.histories();
     let mut holders = workers[1..first].iter().filter(|it| it.entered.is_some());
     if !holders.all(|holder| case.profile.released_in_time(holder)) {

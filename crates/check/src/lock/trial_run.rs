@@ -10,7 +10,7 @@ use tokio::{
 };
 
 use crate::{
-    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
     lock::{
         args::CheckArgs,
         keyspace_observer::{Key, Keyspace},
@@ -41,7 +41,7 @@ pub(crate) struct Deployment {
 }
 
 impl Deployment {
-    async fn start(place: &RedisSpec, needs_replica: bool) -> Measured<Self> {
+    async fn start(place: &RedisSpec, needs_replica: bool) -> Fallible<Self> {
         let (primary, _) = start_beside(place).await?;
         let mut replica = None;
         if needs_replica {
@@ -52,7 +52,7 @@ impl Deployment {
 }
 
 /// Starts a replica, and waits for its initial sync.
-async fn replicate(primary: &Embedded, place: &RedisSpec) -> Measured<Embedded> {
+async fn replicate(primary: &Embedded, place: &RedisSpec) -> Fallible<Embedded> {
     let (replica, _) = start_beside(place).await?;
     sentinel::follow(&replica, primary.address()).await?;
     let deadline = Instant::now() + SYNC_TIMEOUT;
@@ -116,8 +116,8 @@ impl<'a> Context<'a> {
     pub(crate) async fn retry_if_inconclusive<T>(
         &self,
         trial: impl Display,
-        case: impl AsyncFn() -> Measured<T>,
-    ) -> Measured<T> {
+        case: impl AsyncFn() -> Fallible<T>,
+    ) -> Fallible<T> {
         let _job = self.jobs.acquire().await?;
         let mut reasons = Vec::new();
         loop {
@@ -159,7 +159,7 @@ pub(crate) struct Case<'a> {
 }
 
 impl<'a> Case<'a> {
-    pub(crate) async fn start(context: &'a Context<'a>, is_pinned: bool) -> Measured<Self> {
+    pub(crate) async fn start(context: &'a Context<'a>, is_pinned: bool) -> Fallible<Self> {
         let core = Some(context.cores.acquire().await?);
         let idle = context.idle_servers.borrow_mut().pop();
         let (place, redis) = match idle {
@@ -207,7 +207,7 @@ impl<'a> Case<'a> {
         self.core = None;
     }
 
-    pub(crate) async fn sleep_until(&mut self, until: Instant) -> Measured<()> {
+    pub(crate) async fn sleep_until(&mut self, until: Instant) -> Fallible<()> {
         if until > Instant::now() {
             self.yield_cpu();
             time::sleep_until(until).await;
@@ -217,7 +217,7 @@ impl<'a> Case<'a> {
     }
 
     /// Starts the next worker, which runs freely.
-    pub(crate) async fn worker(&mut self, fault: Fault) -> Measured<Rc<Worker>> {
+    pub(crate) async fn worker(&mut self, fault: Fault) -> Fallible<Rc<Worker>> {
         let worker = self.spawn(fault, false).await?;
         if !self.keeps_cpu && self.core.is_some() {
             worker.within(BOOT_MAX, History::has_booted).await?;
@@ -227,12 +227,12 @@ impl<'a> Case<'a> {
     }
 
     /// Starts the next worker, whose steps wait for the scheduler.
-    pub(crate) async fn scheduled_worker(&mut self, fault: Fault) -> Measured<Rc<Worker>> {
+    pub(crate) async fn scheduled_worker(&mut self, fault: Fault) -> Fallible<Rc<Worker>> {
         self.spawn(fault, true).await
     }
 
     /// Workers are named A, B, C and so on.
-    async fn spawn(&mut self, fault: Fault, is_scheduled: bool) -> Measured<Rc<Worker>> {
+    async fn spawn(&mut self, fault: Fault, is_scheduled: bool) -> Fallible<Rc<Worker>> {
         // The judgement of a pinned run tells workers apart by their names.
         let rounds = if self.is_pinned { 1 } else { NAME_ROUNDS };
         let mut names = (0..rounds).flat_map(|_| ('A'..='Z').chain('a'..='z'));
@@ -256,7 +256,7 @@ impl<'a> Case<'a> {
     }
 
     /// Takes all but one of a semaphore's permits, so that the last one can be tested as a lock.
-    pub(crate) async fn fill_permits(&mut self) -> Measured<()> {
+    pub(crate) async fn fill_permits(&mut self) -> Fallible<()> {
         while self.permit_holders.len() + 1 < self.args.holders.into() {
             let filler = self.holder(Fault::None).await?;
             self.permit_holders.push(filler);
@@ -265,7 +265,7 @@ impl<'a> Case<'a> {
     }
 
     /// Starts workers until one is refused, and returns how many entered. `None` if `max` did.
-    pub(crate) async fn count_permits(&mut self, max: u8) -> Measured<Option<u8>> {
+    pub(crate) async fn count_permits(&mut self, max: u8) -> Fallible<Option<u8>> {
         for holders in 0..max {
             if !self.worker(Fault::None).await?.try_enter(self.profile).await? {
                 return Ok(Some(holders));
@@ -275,7 +275,7 @@ impl<'a> Case<'a> {
     }
 
     /// Ends every lease, and waits for that if only the clock can.
-    pub(crate) async fn expire(&mut self) -> Measured<()> {
+    pub(crate) async fn expire(&mut self) -> Fallible<()> {
         for filler in std::mem::take(&mut self.permit_holders) {
             filler.kill().await?;
         }
@@ -294,7 +294,7 @@ impl<'a> Case<'a> {
     }
 
     /// Records for how long the keys that exist now would block others.
-    pub(crate) async fn record_blocking_time(&mut self) -> Measured<()> {
+    pub(crate) async fn record_blocking_time(&mut self) -> Fallible<()> {
         let keys = self.lock_keys().await?;
         let key_ttl = keys
             .iter()
@@ -308,32 +308,32 @@ impl<'a> Case<'a> {
     }
 
     /// Starts a worker, and waits until it is in its critical section.
-    pub(crate) async fn holder(&mut self, fault: Fault) -> Measured<Rc<Worker>> {
+    pub(crate) async fn holder(&mut self, fault: Fault) -> Fallible<Rc<Worker>> {
         let holder = self.worker(fault).await?;
         holder.await_entry().await?;
         Ok(holder)
     }
 
     /// The lock's keys that exist now.
-    pub(crate) async fn lock_keys(&self) -> Measured<Vec<Key>> {
+    pub(crate) async fn lock_keys(&self) -> Fallible<Vec<Key>> {
         let mut keyspace = self.keyspace.lock().await;
         keyspace.observe(Instant::now()).await?;
         Ok(self.profile.keys.iter().filter_map(|id| keyspace.keys.get(id).cloned()).collect())
     }
 
     /// The TTL that was set on the lock's keys, if any.
-    pub(crate) async fn lock_ttl(&self) -> Measured<Option<Duration>> {
+    pub(crate) async fn lock_ttl(&self) -> Fallible<Option<Duration>> {
         Ok(self.lock_keys().await?.iter().filter_map(|key| key.ttl).max())
     }
 
     /// An empty Redis, as after a restart.
-    pub(crate) async fn empty_standby(&self) -> Measured<Deployment> {
+    pub(crate) async fn empty_standby(&self) -> Fallible<Deployment> {
         Deployment::start(&self.place, self.profile.needs_replica).await
     }
 
     /// A replica that has everything written so far, and receives nothing more. From now on, no
     /// replica acknowledges `WAIT`.
-    pub(crate) async fn lagging_standby(&self) -> Measured<Deployment> {
+    pub(crate) async fn lagging_standby(&self) -> Fallible<Deployment> {
         let standby = replicate(&self.redis.primary, &self.place).await?;
         ask::<()>(&standby, &["REPLICAOF", "NO", "ONE"]).await?;
         if let Some(replica) = &self.redis.replica {
@@ -343,7 +343,7 @@ impl<'a> Case<'a> {
     }
 
     /// Kills Redis, and routes new connections to `standby`.
-    pub(crate) async fn switch_to(&mut self, standby: Deployment) -> Measured<()> {
+    pub(crate) async fn switch_to(&mut self, standby: Deployment) -> Fallible<()> {
         let keyspace =
             Keyspace::connect(&standby.primary, self.profile.shortest_lease(), false).await?;
         *self.keyspace.lock().await = keyspace;

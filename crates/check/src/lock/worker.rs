@@ -13,7 +13,7 @@ use tokio::{
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Inconclusive, Measured, inconclusive},
+        inconclusive::{Fallible, Inconclusive, inconclusive},
         process_group::Process,
     },
     lock::{
@@ -58,7 +58,7 @@ impl Worker {
         redis: &RedisSpec,
         keyspace: &Arc<Mutex<Keyspace>>,
         history: History,
-    ) -> Measured<Self> {
+    ) -> Fallible<Self> {
         let history = watch::Sender::new(history);
         let relay = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
         let http = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
@@ -112,7 +112,7 @@ impl Worker {
         &self,
         limit: Duration,
         condition: impl Fn(&History) -> bool,
-    ) -> Measured<bool> {
+    ) -> Fallible<bool> {
         let mut changes = self.history.subscribe();
         let met = changes.wait_for(|it| it.violation.is_some() || condition(it));
         let is_met = time::timeout(limit, met).await.is_ok();
@@ -124,7 +124,7 @@ impl Worker {
         &self,
         description: &str,
         condition: impl Fn(&History) -> bool,
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         if !self.within(self.timeout, |it| condition(it) || it.has_ended()).await? {
             Err(self.timed_out(description))
         } else if self.get(condition) {
@@ -144,7 +144,7 @@ impl Worker {
         ))
     }
 
-    pub(crate) async fn await_entry(&self) -> Measured<()> {
+    pub(crate) async fn await_entry(&self) -> Fallible<()> {
         self.until("call $LOCKLAB/read", |it| it.entered.is_some()).await
     }
 
@@ -154,19 +154,19 @@ impl Worker {
     }
 
     /// Lets the worker enter, write, release and exit.
-    pub(crate) async fn run_to_completion(&self) -> Measured<()> {
+    pub(crate) async fn run_to_completion(&self) -> Fallible<()> {
         self.await_entry().await?;
         self.finish_work();
         self.until("call $LOCKLAB/write", |it| it.wrote.is_some()).await?;
         self.await_exit().await
     }
 
-    pub(crate) async fn await_exit(&self) -> Measured<()> {
+    pub(crate) async fn await_exit(&self) -> Fallible<()> {
         self.until("close its connections and exit", History::has_ended).await
     }
 
     /// Waits until the worker has entered, or there is evidence that it was refused.
-    pub(crate) async fn attempt(&self, profile: &Profile) -> Measured<Attempt> {
+    pub(crate) async fn attempt(&self, profile: &Profile) -> Fallible<Attempt> {
         let deadline = Instant::now() + self.timeout;
         let mut asleep = Duration::ZERO;
         let mut last_sent = self.get(|it| it.last_sent);
@@ -192,7 +192,7 @@ impl Worker {
     }
 
     /// Whether a contender enters. It is killed if it does not.
-    pub(crate) async fn try_enter(&self, profile: &Profile) -> Measured<bool> {
+    pub(crate) async fn try_enter(&self, profile: &Profile) -> Fallible<bool> {
         match self.attempt(profile).await? {
             Attempt::Entered => Ok(true),
             Attempt::Abandoned => {
@@ -220,7 +220,7 @@ impl Worker {
     }
 
     /// Sends SIGKILL, and discards the commands that are held back.
-    pub(crate) async fn kill(&self) -> Measured<()> {
+    pub(crate) async fn kill(&self) -> Fallible<()> {
         self.process.signal(Signal::SIGKILL);
         let is_over = |it: &History| {
             it.has_ended()
@@ -236,7 +236,7 @@ impl Worker {
     }
 
     /// Kills it as a fault, which the report shows.
-    pub(crate) async fn crash(&self) -> Measured<()> {
+    pub(crate) async fn crash(&self) -> Fallible<()> {
         self.history.send_modify(|it| it.note('K', "killed with SIGKILL"));
         self.kill().await
     }

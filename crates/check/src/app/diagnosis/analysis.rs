@@ -16,8 +16,8 @@ use crate::app::{
             record_diff::{DiffKind, RecordDiff},
         },
         graph::{Dependency, Graph},
-        gravity::Gravity,
         harm::Harm,
+        impact::Impact,
         outcome::Run,
         timeline::Timeline,
     },
@@ -76,7 +76,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     let mut differences = harm.differences.clone();
     differences.sort_by_key(|difference| {
         (
-            Gravity::of(difference),
+            Impact::of(difference),
             difference.source == Source::Table,
             // Several rows too many are more than the trace of one step.
             !matches!(difference.kind, DiffKind::Extra { count, serial_count } if count > serial_count + 1),

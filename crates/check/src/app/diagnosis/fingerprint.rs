@@ -8,12 +8,17 @@ use crate::{
             statement::{parsed::Statement, reply::Conflict},
             step::StepIndex,
         },
-        project::{accepted::Fingerprint, cast::Cast},
+        project::{accepted::Fingerprint, operation_pair::OperationPair},
     },
     engine::text::shorten,
 };
 
-pub(crate) fn of(harm: &Harm, run: &Run, diagnosis: &Diagnosis, cast: &Cast<'_>) -> Fingerprint {
+pub(crate) fn of(
+    harm: &Harm,
+    run: &Run,
+    diagnosis: &Diagnosis,
+    operations: &OperationPair<'_>,
+) -> Fingerprint {
     let subjects = harm.differences.iter().flat_map(|difference| match difference.source {
         Source::Reply => vec!["reply".to_owned()],
         Source::Redis => vec![without_ids(&difference.name)],
@@ -23,7 +28,7 @@ pub(crate) fn of(harm: &Harm, run: &Run, diagnosis: &Diagnosis, cast: &Cast<'_>)
         steps.iter().map(|step| summary(&run.steps[*step].statement)).collect()
     };
     Fingerprint {
-        operations: cast.routes(),
+        operations: operations.routes(),
         verdict: harm.verdict,
         differences: subjects.collect(),
         statements: summaries(&diagnosis.conflicting_steps()),

@@ -13,7 +13,7 @@ use crate::app::{
             Dependency,
             DependencyKind::{ReadWrite, WriteRead, WriteWrite},
         },
-        gravity::Gravity,
+        impact::Impact,
         timeline::{Time, Timeline},
     },
     model::{
@@ -107,7 +107,7 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
     });
     edges.truncate(EDGES_MAX);
 
-    let gravest = run.harm.differences.iter().min_by_key(|diff| Gravity::of(diff));
+    let gravest = run.harm.differences.iter().min_by_key(|diff| Impact::of(diff));
     let extra = gravest.filter(|diff| matches!(diff.kind, DiffKind::Extra { .. }));
     let damage = extra.into_iter().flat_map(|diff| failed_run::damaging_writes(timeline, diff));
     let harmed_at =

@@ -13,13 +13,13 @@ use crate::{
             worker_names::WorkerNames,
         },
         model::{ids::Role, plan::Plan, statement::parsed::is_redis_read, step::Step},
-        project::{cast::Cast, ignored_data::Ignored},
+        project::{ignored_data::Ignored, operation_pair::OperationPair},
     },
     engine::redis_command::KeyId,
 };
 
 pub(crate) struct Baseline<'a> {
-    pub cast: Cast<'a>,
+    pub operations: OperationPair<'a>,
     pub observer: Observer,
     /// The first run of each order so far: A first, B first, and any others.
     pub serial: Vec<Run>,
@@ -42,15 +42,18 @@ pub(crate) struct Baseline<'a> {
 impl<'a> Baseline<'a> {
     /// `serial` may end with a repeat of its first run.
     pub(crate) fn new(
-        cast: Cast<'a>,
+        operations: OperationPair<'a>,
         ignored: &Ignored,
         mut serial: Vec<Run>,
         order_varies: bool,
     ) -> Self {
-        let evidence =
-            cast.project.runs_file.as_ref().map(|_| Evidence::new(serial.clone(), order_varies));
+        let evidence = operations
+            .project
+            .runs_file
+            .as_ref()
+            .map(|_| Evidence::new(serial.clone(), order_varies));
         let mut references = References::default();
-        let observer = Observer::new(&cast, ignored, &serial);
+        let observer = Observer::new(&operations, ignored, &serial);
         for run in &mut serial {
             observer.update(run);
             references.add(&run.plan, &run.outcome);
@@ -61,7 +64,7 @@ impl<'a> Baseline<'a> {
             repeat.as_ref().is_some_and(|repeat| repeatability::sends_no_time(&serial[0], repeat));
 
         Self {
-            cast,
+            operations,
             observer,
             serial,
             references,
@@ -82,7 +85,7 @@ impl<'a> Baseline<'a> {
 
     /// The run of an operation alone, if there has been one. Otherwise, the run in which it comes first.
     pub(crate) fn alone(&self, role: Role) -> &Run {
-        let plan = self.cast.alone(role);
+        let plan = self.operations.alone(role);
         self.serial.iter().find(|run| run.plan == plan).unwrap_or(self.starting_with(role))
     }
 

@@ -33,13 +33,13 @@ pub(crate) fn add(gaps: &mut Gaps, baseline: &Baseline<'_>, background_tables: &
     );
     let mut work = baseline.alone(Role::A).steps_of(Role::A).filter(|step| step.has_effect());
     let unacknowledged =
-        work.next().filter(|first| baseline.cast.is_retry && first.follows_response);
+        work.next().filter(|first| baseline.operations.is_retry && first.follows_response);
     gap::add(gaps, Gap::WriteAfterResponse, unacknowledged.map(|step| step.statement.text.clone()));
     let has_responses = baseline.serial.iter().any(|run| !run.exchanges.is_empty());
-    if baseline.cast.project.serve.is_some() && !has_responses {
+    if baseline.operations.project.serve.is_some() && !has_responses {
         gaps.entry(Gap::UnseenResponses).or_default();
     }
-    for (role, operation) in baseline.cast.operations() {
+    for (role, operation) in baseline.operations.iter() {
         let success = baseline.observer.success(role);
         let has_worked = |role| {
             baseline
@@ -50,8 +50,9 @@ pub(crate) fn add(gaps: &mut Gaps, baseline: &Baseline<'_>, background_tables: &
         let places =
             success::unclear_places(success, &baseline.serial, role, &baseline.observer.ignored);
         gap::add(gaps, Gap::UnclearSuccess, places);
-        if baseline.cast.has_one_operation() && !has_worked(role) && has_worked(role.other()) {
-            gap::add(gaps, Gap::IdleBuyer, [baseline.cast.buyer(role).to_string()]);
+        if baseline.operations.has_one_operation() && !has_worked(role) && has_worked(role.other())
+        {
+            gap::add(gaps, Gap::IdleBuyer, [baseline.operations.buyer(role).to_string()]);
         }
     }
 }

@@ -4,8 +4,8 @@
 //! generated, or a time. Another run matches it if a one-to-one renaming of the generated values
 //! makes the two equal.
 
+mod optional_columns;
 mod outline;
-mod padding;
 pub(crate) mod pattern;
 pub(crate) mod record;
 pub(crate) mod record_diff;

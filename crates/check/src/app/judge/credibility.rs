@@ -30,15 +30,15 @@ pub(crate) fn add_gaps(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
         } else {
             continue;
         };
-        let name = baseline.cast.operation(role).name.as_deref().unwrap_or("the operation");
+        let name = baseline.operations.get(role).name.as_deref().unwrap_or("the operation");
         gap::add(gaps, Gap::UnreliableBaseline, [format!("{name} got {status} {cause}")]);
     }
 }
 
 /// A pair of recorded requests runs in the state before A's.
-fn fails_in_own_state(Baseline { cast, .. }: &Baseline<'_>, run: &Run, role: Role) -> bool {
-    cast.operation(role).recorded().is_some()
-        && (role == Role::A || cast.has_one_operation())
+fn fails_in_own_state(Baseline { operations, .. }: &Baseline<'_>, run: &Run, role: Role) -> bool {
+    operations.get(role).recorded().is_some()
+        && (role == Role::A || operations.has_one_operation())
         && run.plan.pauses.is_empty()
         && run.plan.order.first() == Some(&role)
 }

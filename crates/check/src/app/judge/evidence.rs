@@ -11,7 +11,7 @@ use crate::app::{
 
 /// A schedule, with the replays that were made because it looked wrong.
 #[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct Examination {
+pub(crate) struct ScheduleRuns {
     pub run: Run,
     /// How many schedules of its pair had run, including this one.
     pub number: usize,
@@ -25,7 +25,7 @@ pub(crate) struct Examination {
     pub count: usize,
 }
 
-impl Examination {
+impl ScheduleRuns {
     pub(crate) fn new(run: Run, number: usize) -> Self {
         Self {
             run,
@@ -42,7 +42,7 @@ impl Examination {
 pub(crate) enum Entry {
     /// A further run without concurrency.
     Reference(Run),
-    Schedule(Examination),
+    Schedule(ScheduleRuns),
     /// The two serial orders were compared with each other.
     Orders,
 }
@@ -65,15 +65,15 @@ impl Evidence {
 
     /// Adds a schedule, or only counts it if an earlier one has ended alike, and has had the same
     /// `judgement`.
-    pub(crate) fn add_schedule(&mut self, examination: &Examination, judgement: &str) {
+    pub(crate) fn add_schedule(&mut self, schedule: &ScheduleRuns, judgement: &str) {
         let next = self.entries.len();
-        let index = match examination.replays[..] {
-            [] => *self.endings.entry(ending(&examination.run) + judgement).or_insert(next),
+        let index = match schedule.replays[..] {
+            [] => *self.endings.entry(ending(&schedule.run) + judgement).or_insert(next),
             _ => next,
         };
         match self.entries.get_mut(index) {
             Some(Entry::Schedule(earlier)) => earlier.count += 1,
-            _ => self.entries.push(Entry::Schedule(examination.clone())),
+            _ => self.entries.push(Entry::Schedule(schedule.clone())),
         }
     }
 
@@ -86,7 +86,7 @@ impl Entry {
     pub(crate) fn runs_mut(&mut self) -> Vec<&mut Run> {
         match self {
             Self::Reference(run) => vec![run],
-            Self::Schedule(Examination { run, replays, controls, .. }) => {
+            Self::Schedule(ScheduleRuns { run, replays, controls, .. }) => {
                 controls.iter_mut().chain([run]).chain(replays).collect()
             }
             Self::Orders => Vec::new(),

@@ -215,7 +215,9 @@ fn harms(
     }
     let mut causes: Vec<Verdict> = verdicts.keys().copied().collect();
     // An invariant that is allowed must not hide a verdict that is not.
-    causes.retain(|it| *it != Verdict::Invariant || !baseline.cast.project.allowed.contains(it));
+    causes.retain(|it| {
+        *it != Verdict::Invariant || !baseline.operations.project.allowed.contains(it)
+    });
     verdicts.retain(|verdict, _| !causes.iter().any(|cause| cause.subsumes(*verdict)));
     let harm = |(verdict, diffs): (Verdict, Vec<RecordDiff>)| {
         // An error is a difference from every order, so it is shown beside the first.

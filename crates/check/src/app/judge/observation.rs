@@ -30,7 +30,7 @@ use crate::{
             },
             step::Step,
         },
-        project::{cast::Cast, ignored_data::Ignored},
+        project::{ignored_data::Ignored, operation_pair::OperationPair},
     },
     engine::redis_command,
 };
@@ -48,10 +48,11 @@ pub(crate) struct Observer {
 }
 
 impl Observer {
-    pub(crate) fn new(cast: &Cast<'_>, ignored: &Ignored, serial: &[Run]) -> Self {
+    pub(crate) fn new(operations: &OperationPair<'_>, ignored: &Ignored, serial: &[Run]) -> Self {
         let successes = Role::OPERATIONS.map(|role| {
-            let roles = if cast.has_one_operation() { &Role::OPERATIONS[..] } else { &[role] };
-            Success::learn(cast.operation(role), roles, serial, ignored)
+            let roles =
+                if operations.has_one_operation() { &Role::OPERATIONS[..] } else { &[role] };
+            Success::learn(operations.get(role), roles, serial, ignored)
         });
         Self { ignored: ignored.clone(), successes, worker_names: WorkerNames::default() }
     }

@@ -2,7 +2,7 @@
 
 use crate::app::judge::{
     baseline::Baseline,
-    evidence::Examination,
+    evidence::ScheduleRuns,
     harm::Harm,
     judgement::{self, Judgement},
     outcome::Run,
@@ -27,7 +27,7 @@ pub(crate) enum Confirmation {
 
 /// What is wrong with a run, as far as the serial runs so far can tell.
 pub(crate) fn harms(baseline: &Baseline<'_>, run: &Run) -> Vec<Harm> {
-    judgement::judge(run, baseline.cast.experiment(run), baseline, Reruns::default()).harms
+    judgement::judge(run, baseline.operations.experiment(run), baseline, Reruns::default()).harms
 }
 
 /// The worst harm of a run that is not known yet.
@@ -38,7 +38,7 @@ pub(crate) fn new_harm(
     known: &dyn Known,
 ) -> Option<Harm> {
     let reruns = Reruns { controls, ..Reruns::default() };
-    let harms = judgement::judge(run, baseline.cast.experiment(run), baseline, reruns).harms;
+    let harms = judgement::judge(run, baseline.operations.experiment(run), baseline, reruns).harms;
     harms.into_iter().find(|harm| !known.includes(harm, run, baseline))
 }
 
@@ -55,13 +55,13 @@ pub(crate) fn is_reproduced(baseline: &Baseline<'_>, harm: &Harm, replays: &[Run
 
 pub(crate) fn confirm(
     baseline: &Baseline<'_>,
-    examination: &Examination,
+    schedule: &ScheduleRuns,
     known: &dyn Known,
 ) -> Confirmation {
-    let Examination { run, replays, controls, has_late_job, .. } = examination;
+    let ScheduleRuns { run, replays, controls, has_late_job, .. } = schedule;
     let judge = |is_unrepeated| {
         let reruns = Reruns { controls, is_unrepeated, has_late_job: *has_late_job };
-        judgement::judge(run, baseline.cast.experiment(run), baseline, reruns)
+        judgement::judge(run, baseline.operations.experiment(run), baseline, reruns)
     };
     let mut harms = match judge(false) {
         judgement if judgement.harms.is_empty() => return Confirmation::Passed(judgement),

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use crate::{
     app::model::table::{self, Table},
     engine::{
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         text::list,
     },
 };
@@ -70,7 +70,7 @@ impl Ignored {
     }
 
     /// Rejects a name that is no table, no column and no outside call.
-    pub(crate) fn check(&self, tables: &[Arc<Table>]) -> Measured<()> {
+    pub(crate) fn check(&self, tables: &[Arc<Table>]) -> Fallible<()> {
         let find = |name: &str| tables.iter().find(|it| it.name.eq_ignore_ascii_case(name));
         let is_call = |name: &str| name.contains(" /") || name.split('.').next() == Some("email");
         for name in self.names.iter().filter(|it| find(it).is_none() && !is_call(it)) {

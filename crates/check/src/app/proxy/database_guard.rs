@@ -16,7 +16,7 @@ use tokio::sync::SetOnce;
 use self::references::{Access, Effect};
 use crate::{
     app::model::statement::dialect::Dialect,
-    engine::inconclusive::{Inconclusive, Measured},
+    engine::inconclusive::{Fallible, Inconclusive},
 };
 
 const REMEDY: &str = "Take the database's name from DATABASE_URL or DB_NAME, and remove any fixed name \
@@ -24,7 +24,7 @@ const REMEDY: &str = "Take the database's name from DATABASE_URL or DB_NAME, and
 
 /// Lists the server's databases.
 pub(crate) type Inventory =
-    Box<dyn Fn() -> BoxFuture<'static, Measured<Vec<String>>> + Send + Sync>;
+    Box<dyn Fn() -> BoxFuture<'static, Fallible<Vec<String>>> + Send + Sync>;
 
 /// Which databases of one server belong to the check.
 pub(crate) struct DatabaseGuard {
@@ -55,7 +55,7 @@ impl DatabaseGuard {
     }
 
     /// Protects every database that exists and is not the check's.
-    pub(crate) async fn refresh(&self) -> Measured<()> {
+    pub(crate) async fn refresh(&self) -> Fallible<()> {
         let names = (self.inventory)().await?;
         let owned = self.owned();
         *self.foreign.lock() = names.into_iter().filter(|name| !owned.contains(name)).collect();

@@ -9,7 +9,7 @@ use crate::{
         project::settings::RecordingSettings,
         testbed::{commands::Identity, environment::Addresses, servers::Testbed},
     },
-    engine::{inconclusive::Measured, process_group::Process},
+    engine::{inconclusive::Fallible, process_group::Process},
 };
 
 pub(super) enum Clients {
@@ -24,7 +24,7 @@ impl Clients {
         testbed: &Testbed<'_>,
         settings: &RecordingSettings,
         address: SocketAddr,
-    ) -> Measured<Self> {
+    ) -> Fallible<Self> {
         let context = testbed.context;
         let Some((command, at)) = settings.client.as_ref().zip(testbed.setup_addresses) else {
             context.notify(&format!(
@@ -40,7 +40,7 @@ impl Clients {
                 &Identity { at: Addresses { app: address, ..at }, buyer, token: None },
             )
         };
-        buyers.map(spawn).collect::<Measured<_>>().map(Self::Commands)
+        buyers.map(spawn).collect::<Fallible<_>>().map(Self::Commands)
     }
 
     pub(super) fn processes(&self) -> &[Process] {

@@ -35,7 +35,7 @@ use crate::{
         testbed::servers::Testbed,
         waits,
     },
-    engine::{flags::seconds, inconclusive::Measured, process_group::Process},
+    engine::{flags::seconds, inconclusive::Fallible, process_group::Process},
 };
 
 /// The recording ends after this many requests.
@@ -70,7 +70,7 @@ pub(crate) async fn record(
     relay: &mut PublicRelay,
     address: SocketAddr,
     saved: &mut Vec<SavedRequest>,
-) -> Measured<Selection> {
+) -> Fallible<Selection> {
     let Runner { testbed, ignored, .. } = runner;
     testbed.gate().begin_recording(Slot::A);
     let queue = Queue::new(&mut relay.arrivals, Clients::start(testbed, settings, address)?);
@@ -97,7 +97,7 @@ pub(crate) async fn record(
 
 impl Recorder<'_, '_> {
     /// Returns why the recording has ended early, if it has.
-    async fn relay_all(&mut self) -> Measured<Option<String>> {
+    async fn relay_all(&mut self) -> Fallible<Option<String>> {
         let context = self.testbed.context;
         let patience = context.project.patience;
         let deadline = Instant::now() + waits::CLIENT;
@@ -165,7 +165,7 @@ impl Recorder<'_, '_> {
     }
 
     /// `partner` is the other buyer's request, in lockstep.
-    async fn record_request(&mut self, arrival: Arrival, partner: Option<Arrival>) -> Measured<()> {
+    async fn record_request(&mut self, arrival: Arrival, partner: Option<Arrival>) -> Fallible<()> {
         let observed = self.relay(arrival, false).await?;
         let name = self
             .selection
@@ -181,7 +181,7 @@ impl Recorder<'_, '_> {
         Ok(())
     }
 
-    async fn relay(&mut self, arrival: Arrival, is_partner: bool) -> Measured<Observed> {
+    async fn relay(&mut self, arrival: Arrival, is_partner: bool) -> Fallible<Observed> {
         self.note_stray_steps();
         let is_safe = arrival.request.method().is_safe();
         let looks_static =

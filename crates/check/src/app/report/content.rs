@@ -7,7 +7,7 @@ use crate::{
     app::{
         diagnosis::{anomalies::Anomaly, source_files::SourceLine},
         judge::{
-            comparison::record_diff::RecordDiff, gap::Gap, graph::DependencyKind, gravity::Tier,
+            comparison::record_diff::RecordDiff, gap::Gap, graph::DependencyKind, impact::Tier,
             tolerances::Excuse,
         },
         model::{

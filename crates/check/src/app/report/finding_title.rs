@@ -9,7 +9,7 @@ use crate::{
                 record::{CALL_ORDER, Source},
                 record_diff::{Cell, DiffKind, RecordDiff},
             },
-            gravity,
+            impact,
             outcome::{Run, UnhandledError},
         },
         model::{
@@ -17,7 +17,7 @@ use crate::{
             plan::FaultKind,
             verdict::{Severity, Verdict},
         },
-        project::cast::Cast,
+        project::operation_pair::OperationPair,
         report::{
             content::{DifferenceContent, Excerpt},
             masking,
@@ -105,7 +105,7 @@ fn describe(difference: &RecordDiff, contrast: &str) -> String {
                 format!("{place} is {value}; {contrast}, {serial}")
             };
             let mut cells = cells.clone();
-            cells.sort_by_key(gravity::is_bookkeeping);
+            cells.sort_by_key(impact::is_bookkeeping);
             let more = match cells.len() {
                 ..=2 => String::new(),
                 count => format!(
@@ -137,15 +137,15 @@ fn excerpts(one: &str, other: &str) -> [String; 2] {
 /// The verdict, the first difference, and which operations succeeded.
 pub(super) fn title(
     finding: &Finding,
-    cast: &Cast<'_>,
+    operations: &OperationPair<'_>,
     differences: &[DifferenceContent],
 ) -> String {
     let Finding { harm, run, severity, .. } = finding;
     let first = differences.first().map(|it| it.text.clone());
     let failed = Role::OPERATIONS.into_iter().find(|it| !run.outcome.succeeded.contains(it));
-    let name = |role: Option<Role>| role.map(|it| cast.title(it.slot())).unwrap_or_default();
+    let name = |role: Option<Role>| role.map(|it| operations.title(it.slot())).unwrap_or_default();
     let refused = Role::OPERATIONS.into_iter().find(|it| !harm.serial_successes.contains(it));
-    let both = match cast.has_one_operation() {
+    let both = match operations.has_one_operation() {
         true => "both succeeded. Run one at a time, the second is refused".to_owned(),
         false => format!("both succeeded. Run one at a time, {} is refused", name(refused)),
     };
@@ -241,9 +241,9 @@ pub(super) fn title(
         Verdict::Reply => ("Reply", first.unwrap_or_default()),
         Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),
     };
-    let pair = cast.names().filter(|_| {
-        cast.is_retry
-            || !cast.has_one_operation()
+    let pair = operations.names().filter(|_| {
+        operations.is_retry
+            || !operations.has_one_operation()
             || !text.contains(" (A)") && !text.contains(" (B)")
     });
     let pair = pair
@@ -257,13 +257,13 @@ pub(super) fn title(
 }
 
 /// The title of a finding on its own.
-pub(crate) fn headline(finding: &Finding, cast: &Cast<'_>) -> String {
-    let finding = &masking::harm(finding, &cast.project.secrets);
-    title(finding, cast, &differences(finding))
+pub(crate) fn headline(finding: &Finding, operations: &OperationPair<'_>) -> String {
+    let finding = &masking::harm(finding, &operations.project.secrets);
+    title(finding, operations, &differences(finding))
 }
 
 /// The rows that violate an invariant, and the output of each operation that failed.
-pub(super) fn evidence(run: &Run, cast: &Cast<'_>) -> Vec<Excerpt> {
+pub(super) fn evidence(run: &Run, operations: &OperationPair<'_>) -> Vec<Excerpt> {
     let mut excerpts = Vec::new();
     if let Some(violation) = &run.outcome.violation {
         let row = |row: &Vec<Option<String>>| {
@@ -293,8 +293,10 @@ pub(super) fn evidence(run: &Run, cast: &Cast<'_>) -> Vec<Excerpt> {
         lines.drain(..lines.len().saturating_sub(OUTPUT_LINES_MAX));
         lines.extend(exchange.map(|it| it.describe()));
         if !lines.is_empty() {
-            excerpts
-                .push(Excerpt { title: format!("Output of {}", cast.title(role.slot())), lines });
+            excerpts.push(Excerpt {
+                title: format!("Output of {}", operations.title(role.slot())),
+                lines,
+            });
         }
     }
     excerpts

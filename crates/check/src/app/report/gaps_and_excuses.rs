@@ -102,7 +102,7 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
                 .to_owned()
         }
         Gap::UnclearSuccess
-            if pairs.iter().any(|pair| pair.baseline.cast.project.recording.is_some()) =>
+            if pairs.iter().any(|pair| pair.baseline.operations.project.recording.is_some()) =>
         {
             format!("a redirect to {subjects} may be a success or a refusal")
         }
@@ -125,7 +125,7 @@ fn limit(pairs: &[&PairResult<'_>]) -> &'static str {
     } else if any(|pair| pair.progress.is_out_of_time) {
         "--time"
     } else if any(|pair| {
-        pair.is_saturated() || pair.baseline.cast.is_retry && pair.failures().next().is_some()
+        pair.is_saturated() || pair.baseline.operations.is_retry && pair.failures().next().is_some()
     }) {
         "stopping after the findings"
     } else {

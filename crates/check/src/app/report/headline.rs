@@ -13,16 +13,15 @@ use crate::app::{
     },
     project::{
         accepted::{self, AcceptedEntry},
-        cast::Cast,
+        operation_pair::OperationPair,
         settings::Project,
     },
     report::{
-        advice,
         content::{
             AcceptedContent, Caveats, Conclusion, Content, Counts, FindingContent, OutdatedContent,
             PairContent, Tally,
         },
-        finding_title, gaps_and_excuses, scope,
+        finding_content, finding_title, gaps_and_excuses, scope,
     },
     results::{
         check_result::{CheckResult, Place},
@@ -40,10 +39,10 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         check.causes().iter().map(|cause| merged(check, cause)).collect();
     let accepted = accepted(check);
     let mut pairs: Vec<PairContent> = check.pairs.iter().map(|it| pair(it, check)).collect();
-    for (cast, reason) in &check.unchecked {
+    for (operations, reason) in &check.unchecked {
         // A pair whose search had begun already has a row.
         let is_same = |pair: &&mut PairContent| {
-            (&pair.operations, pair.is_retry) == (&cast.names(), cast.is_retry)
+            (&pair.operations, pair.is_retry) == (&operations.names(), operations.is_retry)
         };
         if let Some(begun) =
             pairs.iter_mut().find(is_same).filter(|pair| pair.result != Conclusion::Fail)
@@ -52,11 +51,11 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
             begun.reason = Some(reason.clone());
             continue;
         }
-        pairs.push(without_runs(cast, Conclusion::Inconclusive, reason));
+        pairs.push(without_runs(operations, Conclusion::Inconclusive, reason));
     }
     let independent = check.independent.iter();
-    pairs.extend(independent.map(|cast| {
-        without_runs(cast, Conclusion::Skipped, "neither writes what the other one uses")
+    pairs.extend(independent.map(|operations| {
+        without_runs(operations, Conclusion::Skipped, "neither writes what the other one uses")
     }));
     let failure = check.recording.as_ref().and_then(|recording| recording.failure.clone());
     let doubts =
@@ -120,17 +119,17 @@ fn doubts(pairs: &[PairContent]) -> Vec<String> {
 
 /// The first finding of a cause, with what the others add.
 fn merged(check: &CheckResult<'_>, cause: &[(Place, &Finding)]) -> FindingContent {
-    let cast = |place: &Place| &check.pairs[place.pair].baseline.cast;
+    let operations = |place: &Place| &check.pairs[place.pair].baseline.operations;
     let (place, first) = &cause[0];
-    let mut content = advice::finding(first, cast(place));
+    let mut content = finding_content::finding(first, operations(place));
     let mut subjects = first.harm.subjects();
     for (place, finding) in &cause[1..] {
-        let names = cast(place).names().filter(|names| !content.pairs.contains(names));
+        let names = operations(place).names().filter(|names| !content.pairs.contains(names));
         let is_other_pair = names.is_some();
         content.pairs.extend(names);
         if is_other_pair && !finding.harm.subjects().is_subset(&subjects) {
             subjects.extend(finding.harm.subjects());
-            content.other_harms.push(finding_title::headline(finding, cast(place)));
+            content.other_harms.push(finding_title::headline(finding, operations(place)));
         }
     }
     content
@@ -142,12 +141,12 @@ fn accepted(check: &CheckResult<'_>) -> Vec<AcceptedContent> {
     let findings =
         check.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted);
     let content = |(place, finding): (Place, &Finding)| {
-        let cast = &check.pairs[place.pair].baseline.cast;
+        let operations = &check.pairs[place.pair].baseline.operations;
         let entry = check.project.accepted_entry(&finding.fingerprint);
         entry.is_none_or(|entry| lines.insert(entry.line)).then(|| AcceptedContent {
             id: finding.harm.verdict,
-            operations: cast.names(),
-            title: finding_title::headline(finding, cast),
+            operations: operations.names(),
+            title: finding_title::headline(finding, operations),
             reason: entry.map(|entry| entry.reason.clone()),
         })
     };
@@ -165,10 +164,10 @@ fn outdated(AcceptedEntry { fingerprint, line, .. }: &AcceptedEntry) -> Outdated
     OutdatedContent { line: *line, text }
 }
 
-fn without_runs(cast: &Cast<'_>, result: Conclusion, reason: &str) -> PairContent {
+fn without_runs(operations: &OperationPair<'_>, result: Conclusion, reason: &str) -> PairContent {
     PairContent {
-        operations: cast.names(),
-        is_retry: cast.is_retry,
+        operations: operations.names(),
+        is_retry: operations.is_retry,
         result,
         verdicts: Vec::new(),
         notable: Vec::new(),
@@ -189,7 +188,7 @@ fn caveats(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Caveats {
 
 fn pair(pair: &PairResult<'_>, check: &CheckResult<'_>) -> PairContent {
     let caveats = caveats(check, &[pair]);
-    let idleness = pair.baseline.cast.operations().find_map(|(_, it)| check.idleness(it));
+    let idleness = pair.baseline.operations.iter().find_map(|(_, it)| check.idleness(it));
     let (result, reason) = match (pair.skip, doubt(pair, check.project, &caveats)) {
         _ if pair.failures().next().is_some() => (Conclusion::Fail, None),
         _ if idleness.is_some() => (Conclusion::Inconclusive, idleness),
@@ -217,11 +216,11 @@ fn pair(pair: &PairResult<'_>, check: &CheckResult<'_>) -> PairContent {
         verdicts
     };
     let mut notable: Vec<String> =
-        verdicts(advice::is_notable).iter().map(Verdict::to_string).collect();
+        verdicts(finding_content::is_notable).iter().map(Verdict::to_string).collect();
     notable.extend((!accepted.is_empty()).then(|| format!("{} accepted", accepted.len())));
     PairContent {
-        operations: pair.baseline.cast.names(),
-        is_retry: pair.baseline.cast.is_retry,
+        operations: pair.baseline.operations.names(),
+        is_retry: pair.baseline.operations.is_retry,
         result,
         verdicts: verdicts(|_| true),
         notable,
@@ -248,7 +247,7 @@ fn doubt(pair: &PairResult<'_>, project: &Project, caveats: &Caveats) -> Option<
     if let Some((harm, run)) = &pair.unrepeated {
         let replay = pair
             .baseline
-            .cast
+            .operations
             .replay(&run.plan, run.fault)
             .map(|it| format!(" Try --replay {it}"))
             .unwrap_or_default();

@@ -79,7 +79,7 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
         (count > 1)
             .then(|| format!("{number} of {count}. The other shards have the other schedules")),
     );
-    let is_symmetric = check.pairs.iter().any(|it| it.baseline.cast.is_identical());
+    let is_symmetric = check.pairs.iter().any(|it| it.baseline.operations.is_identical());
     add(
         "Symmetry",
         false,

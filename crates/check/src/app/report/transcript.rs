@@ -11,7 +11,7 @@ use crate::app::{
         statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
         step::{Step, StepIndex, Tampering},
     },
-    project::cast::Cast,
+    project::operation_pair::OperationPair,
     report::content::Line,
     results::finding::Finding,
 };
@@ -50,12 +50,16 @@ impl<'a> Transcript<'a> {
         Self { finding, slots: slots.into_iter().collect(), changed }
     }
 
-    pub(super) fn actors(&self, cast: &Cast<'_>) -> Vec<String> {
+    pub(super) fn actors(&self, operations: &OperationPair<'_>) -> Vec<String> {
         // The heading of a column has its request, which would repeat the name of a recorded one.
         self.slots
             .iter()
             .map(|slot| {
-                if cast.project.recording.is_some() { slot.to_string() } else { cast.title(*slot) }
+                if operations.project.recording.is_some() {
+                    slot.to_string()
+                } else {
+                    operations.title(*slot)
+                }
             })
             .collect()
     }

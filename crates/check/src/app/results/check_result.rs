@@ -5,12 +5,15 @@ use std::{collections::BTreeSet, ptr};
 use serde::{Deserialize, Serialize};
 
 use crate::app::{
-    judge::{gravity::Tier, success},
+    judge::{impact::Tier, success},
     model::{
         coverage::Shard,
         verdict::{Severity, Verdict},
     },
-    project::{accepted::AcceptedEntry, cast::Cast, operation::Operation, settings::Project},
+    project::{
+        accepted::AcceptedEntry, operation::Operation, operation_pair::OperationPair,
+        settings::Project,
+    },
     results::{finding::Finding, pair_result::PairResult, recording_summary::RecordingSummary},
 };
 
@@ -19,9 +22,9 @@ pub(crate) struct CheckResult<'a> {
     pub project: &'a Project,
     pub pairs: Vec<PairResult<'a>>,
     /// The pairs that have no verdict, each with the reason.
-    pub unchecked: Vec<(Cast<'a>, String)>,
+    pub unchecked: Vec<(OperationPair<'a>, String)>,
     /// The pairs that need no run, because their operations share nothing.
-    pub independent: Vec<Cast<'a>>,
+    pub independent: Vec<OperationPair<'a>>,
     pub recording: Option<RecordingSummary>,
     /// Why the search did not come to its end.
     pub aborted: Option<String>,
@@ -35,7 +38,7 @@ impl CheckResult<'_> {
     pub(crate) fn idleness(&self, operation: &Operation) -> Option<String> {
         let mut last_response = None;
         for baseline in self.pairs.iter().map(|pair| &pair.baseline) {
-            for (role, _) in baseline.cast.operations().filter(|(_, own)| ptr::eq(*own, operation))
+            for (role, _) in baseline.operations.iter().filter(|(_, own)| ptr::eq(*own, operation))
             {
                 if baseline.serial.iter().any(|run| {
                     success::has_worked(run, role, operation, &baseline.observer.ignored)
@@ -112,13 +115,16 @@ impl CheckResult<'_> {
             && self.aborted.is_none()
             && project.operations().iter().all(|operation| operation.name.is_some());
         let is_outdated = |entry: &&AcceptedEntry| {
-            let is_own = |cast: &Cast<'_>| cast.routes() == entry.fingerprint.operations;
-            let mut own = self.pairs.iter().filter(|pair| is_own(&pair.baseline.cast)).peekable();
+            let is_own = |operations: &OperationPair<'_>| {
+                operations.routes() == entry.fingerprint.operations
+            };
+            let mut own =
+                self.pairs.iter().filter(|pair| is_own(&pair.baseline.operations)).peekable();
             let is_in_scope = own.peek().is_some()
                 || has_all_named_operations && entry.fingerprint.has_named_operations();
             is_in_scope
                 && own.all(PairResult::is_exhausted)
-                && !self.unchecked.iter().any(|(cast, _)| is_own(cast))
+                && !self.unchecked.iter().any(|(operations, _)| is_own(operations))
                 && !findings
                     .iter()
                     .any(|(_, finding)| entry.matches(&finding.fingerprint, &project.secrets))

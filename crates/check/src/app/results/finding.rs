@@ -14,8 +14,8 @@ use crate::app::{
     },
     judge::{
         baseline::Baseline,
-        gravity::{Gravity, Tier},
         harm::Harm,
+        impact::{Impact, Tier},
         outcome::Run,
         suspects::Known,
     },
@@ -40,9 +40,9 @@ pub(crate) struct Finding {
 
 impl Finding {
     /// Lower values come first in a report.
-    pub(super) fn rank(&self) -> (Severity, Tier, Gravity, Verdict) {
-        let gravity = Gravity::of_harm(&self.harm, &self.run.outcome.succeeded);
-        (self.severity, Tier::of(&self.harm), gravity, self.harm.verdict)
+    pub(super) fn rank(&self) -> (Severity, Tier, Impact, Verdict) {
+        let impact = Impact::of_harm(&self.harm, &self.run.outcome.succeeded);
+        (self.severity, Tier::of(&self.harm), impact, self.harm.verdict)
     }
 
     /// Whether the same statements conflict in both. Equal statements on other lines are two causes.
@@ -92,9 +92,10 @@ impl Known for Vec<Finding> {
                 harm,
                 run,
                 &analysis::diagnose(harm, run, baseline),
-                &baseline.cast,
+                &baseline.operations,
             );
-            let has_entry = |it: &Fingerprint| baseline.cast.project.accepted_entry(it).is_some();
+            let has_entry =
+                |it: &Fingerprint| baseline.operations.project.accepted_entry(it).is_some();
             let mut known = accepted.iter().map(|finding| &finding.fingerprint);
             known
                 .any(|own| own.covers(&fingerprint) && (has_entry(&fingerprint) || !has_entry(own)))

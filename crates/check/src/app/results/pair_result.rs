@@ -12,7 +12,7 @@ use crate::app::{
     judge::{
         baseline::Baseline,
         baseline_gaps, credibility,
-        evidence::{Entry, Examination},
+        evidence::{Entry, ScheduleRuns},
         gap::{self, Gap, Gaps},
         harm::Harm,
         outcome::Run,
@@ -92,7 +92,8 @@ pub(crate) struct PairResult<'a> {
 impl<'a> PairResult<'a> {
     pub(crate) fn new(baseline: Baseline<'a>) -> Self {
         let [forward, backward] = Role::OPERATIONS.map(|first| baseline.starting_with(first));
-        let is_observable = baseline.has_effects() || !baseline.cast.project.invariants.is_empty();
+        let is_observable =
+            baseline.has_effects() || !baseline.operations.project.invariants.is_empty();
         let skip = match [forward, backward].map(|run| run.outcome.succeeded.len()) {
             [0, 0] => Some(Skip::Refused),
             [2, _] if !is_observable => Some(Skip::ReadOnly),
@@ -118,12 +119,12 @@ impl<'a> PairResult<'a> {
     }
 
     /// Judges a schedule.
-    pub(crate) fn add_schedule(&mut self, examination: &Examination) {
-        let Examination { run, number, count, .. } = examination;
+    pub(crate) fn add_schedule(&mut self, schedule: &ScheduleRuns) {
+        let ScheduleRuns { run, number, count, .. } = schedule;
         self.stalled += if run.has_stalled() { *count } else { 0 };
         self.has_closed_procedure |= has_closed_procedure(run);
         run_gaps::add(&mut self.gaps, run);
-        let confirmation = suspects::confirm(&self.baseline, examination, &self.findings);
+        let confirmation = suspects::confirm(&self.baseline, schedule, &self.findings);
         let mut excuse = None;
         if let Confirmation::Passed(judgement) = &confirmation {
             excuse = judgement.excuses.first().copied();
@@ -135,7 +136,7 @@ impl<'a> PairResult<'a> {
         }
         if let Some(evidence) = &mut self.baseline.evidence {
             evidence.add_schedule(
-                examination,
+                schedule,
                 &format!("{:?}", (mem::discriminant(&confirmation), excuse, &self.gaps)),
             );
         }
@@ -174,17 +175,17 @@ impl<'a> PairResult<'a> {
     }
 
     fn add_finding(&mut self, harm: Harm, run: Run, schedule_number: usize) {
-        let accepts_all = self.baseline.cast.project.accepts_all;
+        let accepts_all = self.baseline.operations.project.accepts_all;
         self.findings.push(self.finding(harm, run, schedule_number, accepts_all));
     }
 
     fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
-        let cast = &self.baseline.cast;
+        let operations = &self.baseline.operations;
         let diagnosis = analysis::diagnose(&harm, &run, &self.baseline);
-        let fingerprint = fingerprint::of(&harm, &run, &diagnosis, cast);
-        let severity = match cast.project.severity(harm.verdict) {
+        let fingerprint = fingerprint::of(&harm, &run, &diagnosis, operations);
+        let severity = match operations.project.severity(harm.verdict) {
             Severity::Note => Severity::Note,
-            _ if is_accepted || cast.project.accepted_entry(&fingerprint).is_some() => {
+            _ if is_accepted || operations.project.accepted_entry(&fingerprint).is_some() => {
                 Severity::Accepted
             }
             severity => severity,

@@ -23,14 +23,14 @@ use crate::{
             statement::{parsed::Label, sql_facts::Kind},
             step::{Stage, Step, StepIndex, Tampering},
         },
-        project::cast::Cast,
+        project::operation_pair::OperationPair,
         proxy::gate::Traffic,
         testbed::{commands::Identity, servers::Testbed},
         waits::{self, Timing},
     },
     engine::{
         flags::seconds,
-        inconclusive::{Inconclusive, Measured},
+        inconclusive::{Fallible, Inconclusive},
         process_group::Process,
         redis_command::KeyId,
         scheduler::{Actor, State, System},
@@ -83,7 +83,7 @@ pub(crate) struct OperationState {
 pub(crate) struct Actors<'a, 'b> {
     testbed: &'a mut Testbed<'b>,
     timing: &'a mut Timing,
-    cast: &'a Cast<'a>,
+    operations: &'a OperationPair<'a>,
     plan: &'a Plan,
     conditions: &'a Conditions,
     identities: &'a BTreeMap<Role, Identity>,
@@ -102,7 +102,7 @@ pub(crate) struct Actors<'a, 'b> {
     /// When everything seemed done, in a watched run.
     watched_since: Option<Instant>,
     /// A worker's entry stays empty.
-    pub operations: EnumMap<Slot, OperationState>,
+    pub states: EnumMap<Slot, OperationState>,
     /// The applications that have exited on their own, each with its slot.
     pub exited: Vec<(Slot, Process)>,
     pub events: Vec<Event>,
@@ -114,18 +114,18 @@ impl<'a, 'b> Actors<'a, 'b> {
     pub(crate) fn start(
         testbed: &'a mut Testbed<'b>,
         timing: &'a mut Timing,
-        cast: &'a Cast<'a>,
+        operations: &'a OperationPair<'a>,
         plan: &'a Plan,
         conditions: &'a Conditions,
         identities: &'a BTreeMap<Role, Identity>,
-    ) -> Measured<Self> {
-        if cast.has_workers {
+    ) -> Fallible<Self> {
+        if operations.has_workers {
             Slot::WORKERS.into_iter().for_each(|slot| testbed.gate().schedule(slot));
         }
         let watch = if conditions.is_watched { waits::LATE_WORK } else { Duration::ZERO };
         let mut actors = Self {
             timing,
-            cast,
+            operations,
             plan,
             conditions,
             identities,
@@ -138,7 +138,7 @@ impl<'a, 'b> Actors<'a, 'b> {
             progress: 0,
             idle_at: EnumMap::from_fn(|_| Some(0)),
             watched_since: None,
-            operations: Default::default(),
+            states: Default::default(),
             exited: Vec::new(),
             events: Vec::new(),
             performed: Vec::new(),
@@ -147,32 +147,32 @@ impl<'a, 'b> Actors<'a, 'b> {
         // Otherwise the second program would boot while the first holds a lease.
         let boots = !plan.pauses.is_empty() && actors.testbed.commands.project.serve.is_none();
         if boots || conditions.pace == Pace::BackToBack {
-            let mut operations = plan.slots().filter(|slot| slot.is_operation());
-            operations.try_for_each(|slot| actors.launch(slot))?;
+            let mut states = plan.slots().filter(|slot| slot.is_operation());
+            states.try_for_each(|slot| actors.launch(slot))?;
         }
         Ok(actors)
     }
 
-    fn launch(&mut self, slot: Slot) -> Measured<()> {
-        let operation = self.cast.operation(slot.role());
+    fn launch(&mut self, slot: Slot) -> Fallible<()> {
+        let operation = self.operations.get(slot.role());
         self.testbed.gate().schedule(slot);
         let Testbed { commands, addresses, .. } = &*self.testbed;
         let identity = &self.identities[&slot.role()];
         let execution =
             Execution::start(commands, &operation.action, identity, slot, addresses[&slot].app)?;
-        self.operations[slot].execution = Some(execution);
+        self.states[slot].execution = Some(execution);
         Ok(())
     }
 
     /// Whether an operation may take steps: after those before it, or once one of them has paused.
-    async fn may_start(&mut self, slot: Slot) -> Measured<bool> {
+    async fn may_start(&mut self, slot: Slot) -> Fallible<bool> {
         let earlier = self.plan.slots().take_while(|other| *other != slot);
         let earlier: Vec<Slot> = earlier.filter(|other| other.is_operation()).collect();
         let has_paused = self.events.iter().any(|it| matches!(it, Event::Paused(_)));
-        if !has_paused && earlier.iter().any(|it| self.operations[*it].ended.is_none()) {
+        if !has_paused && earlier.iter().any(|it| self.states[*it].ended.is_none()) {
             return Ok(false);
         }
-        let operation = &self.operations[slot];
+        let operation = &self.states[slot];
         if operation.execution.is_none() && operation.ended.is_none() {
             if self.conditions.pace == Pace::Spaced && !earlier.is_empty() {
                 time::sleep(waits::NEXT_SECOND).await;
@@ -188,7 +188,7 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     /// Waits for the leases in rows to expire, and deletes those in Redis.
-    async fn expire_leases(&mut self) -> Measured<()> {
+    async fn expire_leases(&mut self) -> Fallible<()> {
         let changes = self.testbed.changes().await?;
         let now = Clock { start: clock::unix_now(), length: 0.0 };
         let values =
@@ -219,11 +219,11 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     fn command(&self, slot: Slot) -> Option<&Process> {
-        self.operations[slot].execution.as_ref()?.process()
+        self.states[slot].execution.as_ref()?.process()
     }
 
     /// Waits until something changes, or for `timeout`. Fails if the run cannot go on.
-    async fn await_change(&mut self, slot: Slot, timeout: Duration) -> Measured<()> {
+    async fn await_change(&mut self, slot: Slot, timeout: Duration) -> Fallible<()> {
         time::timeout(timeout, self.traffic.changed()).await.ok();
         let violation = self.traffic.borrow().violation.clone();
         let mut processes = self.testbed.processes.iter();
@@ -252,7 +252,7 @@ impl<'a, 'b> Actors<'a, 'b> {
         let slots = self.plan.slots();
         let busy =
             slots.filter(|slot| self.is_running(*slot) || self.is_busy_worker(*slot)).map(|slot| {
-                let name = self.cast.title(slot);
+                let name = self.operations.title(slot);
                 match traffic.steps.iter().rfind(|it| it.slot == slot && it.stage > Stage::Held) {
                     Some(step) if step.stage == Stage::Sent => {
                         format!("{name} waits in `{}`", step.statement.text)
@@ -269,7 +269,7 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     fn is_running(&self, slot: Slot) -> bool {
-        let operation = &self.operations[slot];
+        let operation = &self.states[slot];
         operation.execution.is_some() && operation.ended.is_none()
     }
 
@@ -283,7 +283,7 @@ impl<'a, 'b> Actors<'a, 'b> {
 
     /// Waits until each statement in flight has its answer, or its server reports a lock wait. The
     /// newest is first, because it may release what the others wait for.
-    async fn settle(&mut self) -> Measured<()> {
+    async fn settle(&mut self) -> Fallible<()> {
         for index in self.in_flight.clone().into_iter().rev() {
             let mut delay = waits::FIRST_TICK;
             loop {
@@ -379,7 +379,7 @@ impl<'a, 'b> Actors<'a, 'b> {
     /// Ends an operation whose command has exited, unless its application may still send a
     /// statement. It has sent none for `quiet`.
     fn try_end(&mut self, slot: Slot, quiet: Duration) -> bool {
-        let execution = self.operations[slot].execution.as_ref();
+        let execution = self.states[slot].execution.as_ref();
         let has_exited = execution.is_some_and(|it| it.has_succeeded().is_some());
         let linger = self.timing.linger;
         if !has_exited
@@ -391,25 +391,25 @@ impl<'a, 'b> Actors<'a, 'b> {
         let has_ended =
             self.testbed.gate().try_unschedule(slot, quiet < linger + waits::OPEN_TRANSACTION);
         if has_ended {
-            self.operations[slot].ended = Some(Instant::now());
+            self.states[slot].ended = Some(Instant::now());
             self.events.push(Event::Ended(slot));
         }
         has_ended
     }
 
-    async fn operation_state(&mut self, slot: Slot) -> Measured<State<Label>> {
+    async fn operation_state(&mut self, slot: Slot) -> Fallible<State<Label>> {
         if !self.may_start(slot).await? {
             return Ok(State::Waiting);
         }
         // An operation may count as waiting only if another actor can run in the meantime.
         let can_wait = self.is_running(slot.role().other().slot()) && !self.plan.pauses.is_empty()
-            || self.cast.has_workers;
+            || self.operations.has_workers;
         let mut quiet_since = Instant::now();
         let mut sleep = Duration::ZERO;
         while self.is_running(slot) {
             self.settle().await?;
             if !self.deliver(slot).is_empty() {
-                self.operations[slot].is_stalled = false;
+                self.states[slot].is_stalled = false;
                 quiet_since = Instant::now();
                 sleep = Duration::ZERO;
             }
@@ -423,10 +423,10 @@ impl<'a, 'b> Actors<'a, 'b> {
                 break;
             }
             if can_wait && sleep > self.timing.stall() + self.timing.linger {
-                self.operations[slot].is_stalled = true;
+                self.states[slot].is_stalled = true;
                 self.record_once(Event::Stalled(slot));
             }
-            if can_wait && (is_blocked || self.operations[slot].is_stalled) {
+            if can_wait && (is_blocked || self.states[slot].is_stalled) {
                 return Ok(State::Waiting);
             }
             if self.find_step(slot, |it| it.stage == Stage::Answered).is_some() {
@@ -444,15 +444,15 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     /// Stops at the very first operation if it may be using the user's real database.
-    async fn require_traffic(&mut self, slot: Slot) -> Measured<()> {
-        let is_evidence = |it: &Step| self.cast.has_workers || it.statement.kind < Kind::Redis;
+    async fn require_traffic(&mut self, slot: Slot) -> Fallible<()> {
+        let is_evidence =
+            |it: &Step| self.operations.has_workers || it.statement.kind < Kind::Redis;
         if !self.timing.occurrences.is_empty()
             || self.traffic.borrow().steps.iter().any(|it| !it.is_poll && is_evidence(it))
         {
             return Ok(());
         }
-        let has_succeeded =
-            self.operations[slot].execution.as_ref().and_then(Execution::has_succeeded);
+        let has_succeeded = self.states[slot].execution.as_ref().and_then(Execution::has_succeeded);
         let outcome = if has_succeeded == Some(true) { "" } else { "failed, and " };
         let response = self.traffic.borrow().exchanges.last().map(Exchange::describe);
         let reason = match response {
@@ -473,8 +473,8 @@ impl<'a, 'b> Actors<'a, 'b> {
     }
 
     /// Kills an operation and its application, whose held statements are never sent.
-    async fn crash(&mut self, slot: Slot) -> Measured<()> {
-        self.operations[slot] =
+    async fn crash(&mut self, slot: Slot) -> Fallible<()> {
+        self.states[slot] =
             OperationState { ended: Some(Instant::now()), ..OperationState::default() };
         if let Some(process) = self.testbed.processes[slot].take() {
             process.end().await;
@@ -495,7 +495,7 @@ impl System for Actors<'_, '_> {
         self.plan.order[actor]
     }
 
-    async fn state(&mut self, actor: Actor) -> Measured<State<Label>> {
+    async fn state(&mut self, actor: Actor) -> Fallible<State<Label>> {
         let slot = self.plan.slot(Position(actor));
         self.ready = None;
         if slot.is_operation() {
@@ -509,11 +509,11 @@ impl System for Actors<'_, '_> {
         self.events.extend(self.ready.map(|(_, index)| Event::Paused(index)));
     }
 
-    async fn perform(&mut self, actor: Actor) -> Measured<()> {
+    async fn perform(&mut self, actor: Actor) -> Fallible<()> {
         let Some((slot, index)) = self.ready.take() else { return Ok(()) };
         let is_stuck = |other: Slot| {
             other.is_operation()
-                && (self.operations[other].ended.is_some()
+                && (self.states[other].ended.is_some()
                     || self.find_step(other, |it| it.stage == Stage::Sent).is_some())
         };
         let is_uncontended = self.plan.slots().filter(|other| *other != slot).all(is_stuck);
@@ -523,19 +523,19 @@ impl System for Actors<'_, '_> {
         *self.repeats[slot]
             .entry(self.traffic.borrow().steps[index].statement.label())
             .or_default() += 1;
-        self.operations[slot].is_stalled = false;
+        self.states[slot].is_stalled = false;
         self.send(index);
         self.settle().await
     }
 
-    async fn inject(&mut self, _: Actor, fault: &FaultKind) -> Measured<()> {
+    async fn inject(&mut self, _: Actor, fault: &FaultKind) -> Fallible<()> {
         let Some((slot, index)) = self.ready.take() else { return Ok(()) };
         let tampering = match fault {
             FaultKind::Crash => return self.crash(slot).await,
             FaultKind::LostReply => Tampering::LoseReply,
             FaultKind::WriteError => {
                 let jobs =
-                    if self.cast.has_workers { 2 * waits::LATE_WORK } else { Duration::ZERO };
+                    if self.operations.has_workers { 2 * waits::LATE_WORK } else { Duration::ZERO };
                 self.deadline =
                     Instant::now() + waits::AFTER_REJECTION + self.timing.stall() + jobs;
                 Tampering::Reject
@@ -549,7 +549,7 @@ impl System for Actors<'_, '_> {
         Ok(())
     }
 
-    async fn wake(&mut self, actors: &[Actor]) -> Measured<Option<Actor>> {
+    async fn wake(&mut self, actors: &[Actor]) -> Fallible<Option<Actor>> {
         // If several poll, they take turns.
         let last = self.performed.last().map(|it| it.position);
         let mut actors = actors.to_vec();

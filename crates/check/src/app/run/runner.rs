@@ -18,7 +18,7 @@ use crate::{
             plan::{FaultKind, Plan, TracedStep},
             statement::parsed::{PLAIN_SETS, is_redis_read, is_redis_update},
         },
-        project::{cast::Cast, ignored_data::Ignored, settings::Project},
+        project::{ignored_data::Ignored, operation_pair::OperationPair, settings::Project},
         run::{
             actors::{Actors, Conditions, OperationState, Performed},
             calibration::Calibration,
@@ -28,7 +28,7 @@ use crate::{
     },
     engine::{
         flags::seconds,
-        inconclusive::{Inconclusive, Measured, inconclusive},
+        inconclusive::{Fallible, Inconclusive, inconclusive},
         process_group::Process,
         redis_command::KeyId,
         scheduler::{self, Change, Deviation, Trace},
@@ -74,9 +74,9 @@ impl<'a> Runner<'a> {
         self.testbed.commands.project
     }
 
-    pub(crate) async fn reset(&mut self, cast: &Cast<'_>) -> Measured<()> {
+    pub(crate) async fn reset(&mut self, operations: &OperationPair<'_>) -> Fallible<()> {
         self.ignored.set_late(&self.calibration.background.late_tables);
-        if let Some(request) = cast.operation(Role::A).recorded() {
+        if let Some(request) = operations.get(Role::A).recorded() {
             self.testbed.go_to(request.checkpoint, &|table| self.ignored.has(table)).await?;
         }
         let caches = self.calibration.restart_reason.is_some();
@@ -87,13 +87,13 @@ impl<'a> Runner<'a> {
     /// Runs a plan whose fault is a rejection. The run has its output, but no final state.
     pub(crate) async fn probe(
         &mut self,
-        cast: &Cast<'_>,
+        operations: &OperationPair<'_>,
         plan: &Plan,
         conditions: &Conditions,
-    ) -> Measured<History> {
-        self.reset(cast).await?;
-        let identities = self.prepare(cast).await?;
-        let run = Box::pin(self.perform(cast, plan, conditions, &identities)).await?;
+    ) -> Fallible<History> {
+        self.reset(operations).await?;
+        let identities = self.prepare(operations).await?;
+        let run = Box::pin(self.perform(operations, plan, conditions, &identities)).await?;
         self.recover_from_error(&run).await?;
         self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
         self.testbed.end_file_writes()?;
@@ -101,7 +101,7 @@ impl<'a> Runner<'a> {
     }
 
     /// Restarts the processes if an injected error has left them hanging, or holding locks.
-    async fn recover_from_error(&mut self, run: &History) -> Measured<()> {
+    async fn recover_from_error(&mut self, run: &History) -> Fallible<()> {
         let has_open_transaction =
             self.testbed.gate().borrow().clients.values().any(|it| it.transactions > 0);
         let has_exited = self.testbed.processes.values().flatten().any(|it| it.status().is_some());
@@ -111,24 +111,28 @@ impl<'a> Runner<'a> {
         Ok(())
     }
 
-    pub(crate) async fn run(&mut self, cast: &Cast<'_>, plan: &Plan) -> Measured<History> {
-        self.run_under(cast, plan, &Conditions::default()).await
+    pub(crate) async fn run(
+        &mut self,
+        operations: &OperationPair<'_>,
+        plan: &Plan,
+    ) -> Fallible<History> {
+        self.run_under(operations, plan, &Conditions::default()).await
     }
 
     pub(crate) async fn run_under(
         &mut self,
-        cast: &Cast<'_>,
+        operations: &OperationPair<'_>,
         plan: &Plan,
         conditions: &Conditions,
-    ) -> Measured<History> {
+    ) -> Fallible<History> {
         let started = Instant::now();
         if self.cutoff.take_if(|cutoff| *cutoff < started).is_some() {
             return inconclusive("the turn of this pair is over");
         }
-        self.reset(cast).await?;
+        self.reset(operations).await?;
         let start = clock::unix_now();
-        let identities = self.prepare(cast).await?;
-        let performed = Box::pin(self.perform(cast, plan, conditions, &identities)).await;
+        let identities = self.prepare(operations).await?;
+        let performed = Box::pin(self.perform(operations, plan, conditions, &identities)).await;
         // A statement that the undo log has broken may be why the run failed.
         let (steps, _) = self.testbed.gate().end_run();
         let steps = performed.as_ref().map_or(&steps, |run| &run.steps);
@@ -150,7 +154,7 @@ impl<'a> Runner<'a> {
         let clock = Clock { start, length: clock::unix_now() - start };
         self.runs += 1;
         self.busy += started.elapsed();
-        if conditions.is_watched && !cast.has_workers && self.project().serve.is_some() {
+        if conditions.is_watched && !operations.has_workers && self.project().serve.is_some() {
             time::sleep(waits::LATE_WORK).await;
         }
         self.testbed.await_disconnects(&Slot::OPERATIONS).await?;
@@ -168,16 +172,19 @@ impl<'a> Runner<'a> {
 
     /// Runs the `prepare` of both operations, also if only one of them runs, so that all runs have
     /// the same rows of theirs.
-    async fn prepare(&mut self, cast: &Cast<'_>) -> Measured<BTreeMap<Role, Identity>> {
+    async fn prepare(
+        &mut self,
+        operations: &OperationPair<'_>,
+    ) -> Fallible<BTreeMap<Role, Identity>> {
         let mut identities: BTreeMap<Role, Identity> = BTreeMap::new();
-        for (role, operation) in cast.operations() {
+        for (role, operation) in operations.iter() {
             let slot = role.slot();
             let mut at = self.testbed.addresses[&slot];
             if self.calibration.is_relayed {
                 at.app = self.testbed.relays[&slot];
             }
-            let mut identity = Identity { at, buyer: cast.buyer(role), token: None };
-            if role == Role::B && cast.is_retry {
+            let mut identity = Identity { at, buyer: operations.buyer(role), token: None };
+            if role == Role::B && operations.is_retry {
                 identity.token.clone_from(&identities[&Role::A].token);
                 self.testbed.gate().copy_cookies(Slot::A, Slot::B);
             } else if let Some(script) = &operation.prepare {
@@ -191,7 +198,7 @@ impl<'a> Runner<'a> {
         Ok(identities)
     }
 
-    async fn await_token(&mut self, prepare: &Process, slot: Slot) -> Measured<String> {
+    async fn await_token(&mut self, prepare: &Process, slot: Slot) -> Fallible<String> {
         let patience = self.project().patience;
         self.testbed.commands.await_exit(prepare, patience).await;
         let reason = match prepare.status() {
@@ -215,11 +222,11 @@ impl<'a> Runner<'a> {
     /// Everything of a run but its final state.
     async fn perform(
         &mut self,
-        cast: &Cast<'_>,
+        operations: &OperationPair<'_>,
         plan: &Plan,
         conditions: &Conditions,
         identities: &BTreeMap<Role, Identity>,
-    ) -> Measured<History> {
+    ) -> Fallible<History> {
         let processes = &self.testbed.processes;
         let offsets = EnumMap::from_fn(|slot: Slot| {
             processes[slot].as_ref().map_or(0, Process::output_length)
@@ -231,7 +238,7 @@ impl<'a> Runner<'a> {
             .extend(fault.map(|it| Deviation { before: it.step, change: Change::Inject(it.kind) }));
         let timing = &mut self.calibration.timing;
         let mut actors =
-            Actors::start(&mut self.testbed, timing, cast, plan, conditions, identities)?;
+            Actors::start(&mut self.testbed, timing, operations, plan, conditions, identities)?;
         let no_trace = || Trace { steps: Vec::new(), applied: 0, is_complete: false };
         let trace = if plan.order.is_empty() {
             Ok(no_trace())
@@ -242,11 +249,11 @@ impl<'a> Runner<'a> {
         let may_hang =
             fault.is_some_and(|it| matches!(it.kind, FaultKind::Rejection | FaultKind::WriteError));
         let trace = trace.or_else(|error| if may_hang { Ok(no_trace()) } else { Err(error) })?;
-        let Actors { operations, exited, events, performed, longest_sleep, .. } = actors;
+        let Actors { states, exited, events, performed, longest_sleep, .. } = actors;
         let (steps, exchanges) = self.testbed.gate().end_run();
         let mut endings = BTreeMap::new();
         for role in Role::OPERATIONS.into_iter().filter(|role| plan.order.contains(role)) {
-            endings.insert(role, ending(&operations[role.slot()]).await);
+            endings.insert(role, ending(&states[role.slot()]).await);
         }
         if fault.is_some() || exchanges.iter().any(|it| it.status == Some(500) || it.is_dropped) {
             time::sleep(waits::OUTPUT).await;
@@ -280,7 +287,7 @@ impl<'a> Runner<'a> {
         &mut self,
         run: &History,
         conditions: &Conditions,
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         let has_definition = run.steps.iter().any(|step| step.statement.facts.is_definition);
         if self.testbed.has_undo_log && (conditions.is_warm_up || has_definition) {
             for store in &mut self.testbed.stores {
@@ -292,7 +299,7 @@ impl<'a> Runner<'a> {
         Ok(())
     }
 
-    async fn read_state(&mut self, run: &History, clock: Clock) -> Measured<FinalState> {
+    async fn read_state(&mut self, run: &History, clock: Clock) -> Fallible<FinalState> {
         let calls = self.testbed.gate().borrow().calls.clone();
         let mut state = FinalState {
             clock,
@@ -318,7 +325,7 @@ impl<'a> Runner<'a> {
     }
 
     /// The first invariant that the present rows violate.
-    pub(crate) async fn violation(&mut self) -> Measured<Option<Violation>> {
+    pub(crate) async fn violation(&mut self) -> Fallible<Option<Violation>> {
         for query in &self.project().invariants {
             let mut rows =
                 self.testbed.stores[0].read(query).await.map_err(|Inconclusive(error)| {

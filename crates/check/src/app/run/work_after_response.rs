@@ -18,7 +18,7 @@ use crate::{
         testbed::servers::Testbed,
         waits,
     },
-    engine::inconclusive::{Measured, inconclusive},
+    engine::inconclusive::{Fallible, inconclusive},
 };
 
 #[derive(Debug, Clone, Default)]
@@ -43,7 +43,7 @@ impl Background {
         testbed: &Testbed<'_>,
         ignored: &Ignored,
         run: &History,
-    ) -> Measured<Duration> {
+    ) -> Fallible<Duration> {
         let goes_on = |it: &IdleStatement| {
             it.is_periodic()
                 && Instant::now() - it.last_at
@@ -88,7 +88,7 @@ impl Background {
     }
 
     /// Fails if work has escaped the schedules since the last call.
-    pub(crate) fn check(&mut self, testbed: &Testbed<'_>, ignored: &Ignored) -> Measured<()> {
+    pub(crate) fn check(&mut self, testbed: &Testbed<'_>, ignored: &Ignored) -> Fallible<()> {
         self.reject_consumer(testbed)?;
         let late = {
             let traffic = testbed.gate().borrow();
@@ -117,7 +117,7 @@ impl Background {
         ))
     }
 
-    fn reject_consumer(&self, testbed: &Testbed<'_>) -> Measured<()> {
+    fn reject_consumer(&self, testbed: &Testbed<'_>) -> Fallible<()> {
         let traffic = testbed.gate().borrow();
         let log = &traffic.application_idle.0;
         let is_poll = |label: &Label| traffic.background.contains(label);

@@ -10,7 +10,7 @@ use crate::{
         diagnosis::{analysis, anomalies::Anomaly},
         judge::{
             baseline::Baseline,
-            evidence::Examination,
+            evidence::ScheduleRuns,
             harm::Harm,
             outcome::Run,
             suspects::{self, Known},
@@ -34,7 +34,7 @@ use crate::{
         },
         waits,
     },
-    engine::inconclusive::{Measured, inconclusive},
+    engine::inconclusive::{Fallible, inconclusive},
 };
 
 /// How often the serial orders are repeated if chance decides their outcomes.
@@ -56,11 +56,11 @@ const REQUEST_ORDERS_MAX: usize = 12;
 pub(super) async fn investigate(
     runner: &mut Runner<'_>,
     baseline: &mut Baseline<'_>,
-    examination: &mut Examination,
+    schedule: &mut ScheduleRuns,
     conditions: &Conditions,
     known: &dyn Known,
-) -> Measured<()> {
-    let Examination { run, replays, controls, has_late_job, .. } = examination;
+) -> Fallible<()> {
+    let ScheduleRuns { run, replays, controls, has_late_job, .. } = schedule;
     let earlier_runs = runner.runs;
     serial_runs::complete(runner, baseline, run).await?;
     let run = &mut *run;
@@ -77,14 +77,15 @@ pub(super) async fn investigate(
     if worst(baseline).is_none() {
         return Ok(());
     }
-    let conditions = Conditions { is_watched: baseline.cast.has_workers, ..conditions.clone() };
+    let conditions =
+        Conditions { is_watched: baseline.operations.has_workers, ..conditions.clone() };
     if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::InsertOrder | Verdict::Invariant)
         && !is_lost_insert(baseline, &suspect, run)
     {
         let is_suspect = |baseline: &Baseline<'_>| worst(baseline).is_some();
-        let is_enclosed = !baseline.is_clock_free();
-        if is_enclosed {
-            enclose(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
+        let has_later_sample = !baseline.is_clock_free();
+        if has_later_sample {
+            sample_after_suspect(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
         } else if !baseline.has_run_since(&suspect.nearest, run) {
             // A time in the seed may have passed, such as the one at which a session is renewed.
             sample(runner, baseline, &suspect.nearest, Pace::Usual).await?;
@@ -101,8 +102,8 @@ pub(super) async fn investigate(
             }
             replays.clear();
         }
-        if !is_enclosed {
-            enclose(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
+        if !has_later_sample {
+            sample_after_suspect(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
         }
         repeat_serial_runs(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
     }
@@ -131,7 +132,7 @@ async fn control_runs(
     runner: &mut Runner<'_>,
     baseline: &Baseline<'_>,
     run: &Run,
-) -> Measured<Vec<Run>> {
+) -> Fallible<Vec<Run>> {
     let mut controls = Vec::new();
     for role in baseline.references.new_errors(&run.outcome).into_keys() {
         let delays = delays(run, role);
@@ -139,22 +140,23 @@ async fn control_runs(
         if !delays.is_empty() && run.steps_of(role).all(|step| step.reply.conflict().is_none()) {
             let conditions = Conditions { delays, ..Conditions::default() };
             controls.push(
-                runs::run_under(runner, baseline, &baseline.cast.alone(role), &conditions).await?,
+                runs::run_under(runner, baseline, &baseline.operations.alone(role), &conditions)
+                    .await?,
             );
         }
     }
     Ok(controls)
 }
 
-/// Repeats the orders that could match, so that the serial runs enclose the suspect in time, and a
+/// Repeats the orders that could match. With serial runs both before and after the suspect, a
 /// clock that has moved on shows.
-async fn enclose(
+async fn sample_after_suspect(
     runner: &mut Runner<'_>,
     baseline: &mut Baseline<'_>,
     run: &Run,
     nearest: &Plan,
     is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
-) -> Measured<()> {
+) -> Fallible<()> {
     let others =
         baseline.references.peer_plans(&run.outcome).into_iter().filter(|plan| plan != nearest);
     let mut plans: Vec<Plan> = iter::once(nearest.clone()).chain(others).collect();
@@ -183,7 +185,7 @@ fn is_deterministic(baseline: &Baseline<'_>) -> bool {
     baseline.is_clock_free()
         && !baseline.references.depends_on_chance()
         && !baseline.order_varies
-        && !baseline.cast.has_workers
+        && !baseline.operations.has_workers
 }
 
 /// Looks for a clock or a random choice that gives the same outcome without concurrency.
@@ -193,11 +195,11 @@ async fn repeat_serial_runs(
     run: &Run,
     nearest: &Plan,
     is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
-) -> Measured<()> {
+) -> Fallible<()> {
     let mut repeats: Vec<(Plan, Pace)> = Vec::new();
     let first = nearest.order.first().copied().unwrap_or(Role::A);
-    let [own, mirrored] = [first, first.other()].map(|it| baseline.cast.starting_with(it));
-    let is_retry = baseline.cast.experiment(run) != Experiment::Interleave;
+    let [own, mirrored] = [first, first.other()].map(|it| baseline.operations.starting_with(it));
+    let is_retry = baseline.operations.experiment(run) != Experiment::Interleave;
     if is_retry {
         repeats.push((nearest.clone(), Pace::Usual));
     } else if !baseline.varied.contains(&own) {
@@ -212,7 +214,7 @@ async fn repeat_serial_runs(
     }
     baseline.varied.extend((!is_retry).then(|| own.clone()));
     let plans = if is_retry { vec![nearest] } else { vec![nearest, &own, &mirrored] };
-    let samples = if baseline.cast.project.recording.is_some() {
+    let samples = if baseline.operations.project.recording.is_some() {
         RECORDED_CHANCE_SAMPLES
     } else {
         CHANCE_SAMPLES
@@ -244,12 +246,12 @@ async fn add_request_orders(
     runner: &mut Runner<'_>,
     baseline: &mut Baseline<'_>,
     run: &mut Run,
-) -> Measured<()> {
+) -> Fallible<()> {
     if !std::mem::replace(&mut baseline.has_request_orders, true) {
         let mut plans = Vec::new();
         for first in Role::OPERATIONS {
             for pause in request_starts(baseline.starting_with(first), first) {
-                let plan = baseline.cast.starting_with(first).with(pause);
+                let plan = baseline.operations.starting_with(first).with(pause);
                 let seconds = request_starts(baseline.starting_with(first.other()), first.other());
                 plans.extend(seconds.into_iter().map(|second| plan.with(second)));
                 plans.push(plan);

@@ -6,8 +6,7 @@ use crate::{
     app::{
         diagnosis::explanation::{Candidate, FixResult, Trial},
         judge::{
-            baseline::Baseline, gravity::Tier, judgement, outcome::Run, suspects,
-            tolerances::Reruns,
+            baseline::Baseline, impact::Tier, judgement, outcome::Run, suspects, tolerances::Reruns,
         },
         model::{
             coverage::Shard,
@@ -26,7 +25,7 @@ use crate::{
             serial_runs::{self, sample},
         },
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 pub(crate) struct FixTrial<'t, 'a> {
@@ -38,10 +37,10 @@ pub(crate) struct FixTrial<'t, 'a> {
 impl FixTrial<'_, '_> {
     /// Tries the candidates in turn, until one is verified without a deadlock. Otherwise, it returns
     /// the first one that was verified, or the first result.
-    pub(crate) async fn run(&mut self) -> Measured<FixResult> {
+    pub(crate) async fn run(&mut self) -> Fallible<FixResult> {
         // Under a fix, these orders must end as before, so their varying values must be known.
         for first in Role::OPERATIONS {
-            let plan = self.baseline.cast.starting_with(first);
+            let plan = self.baseline.operations.starting_with(first);
             let mut references =
                 self.baseline.references.all.iter().filter(|reference| reference.plan == plan);
             if !self.baseline.is_clock_free()
@@ -74,7 +73,7 @@ impl FixTrial<'_, '_> {
         Ok(best.map_or(FixResult::Untried, |(candidate, trial)| FixResult::Tried(candidate, trial)))
     }
 
-    async fn apply_and_search(&mut self, candidate: &Candidate) -> Measured<Trial> {
+    async fn apply_and_search(&mut self, candidate: &Candidate) -> Fallible<Trial> {
         let gate = self.runner.testbed.gate().clone();
         match candidate {
             Candidate::ForUpdate(label) => {
@@ -99,7 +98,7 @@ impl FixTrial<'_, '_> {
                 else {
                     return Ok(Trial::Inapplicable);
                 };
-                self.runner.reset(&self.baseline.cast).await?;
+                self.runner.reset(&self.baseline.operations).await?;
                 if self.runner.testbed.stores[0].execute(&create).await.is_err() {
                     return Ok(Trial::Inapplicable);
                 }
@@ -111,7 +110,7 @@ impl FixTrial<'_, '_> {
     }
 
     /// Restarts the applications if one of their connections has prepared the rewritten statement.
-    async fn forget_rewrite(&mut self, label: Label) -> Measured<()> {
+    async fn forget_rewrite(&mut self, label: Label) -> Fallible<()> {
         if self
             .runner
             .testbed
@@ -136,7 +135,7 @@ impl FixTrial<'_, '_> {
 
     /// A run with the fix. If a connection had prepared the statement without it, the applications
     /// are restarted, and the run is repeated.
-    async fn run_fixed(&mut self, plan: &Plan, label: Option<Label>) -> Measured<Run> {
+    async fn run_fixed(&mut self, plan: &Plan, label: Option<Label>) -> Fallible<Run> {
         let run = runs::run(self.runner, self.baseline, plan).await?;
         if !run.steps.iter().any(|step| Some(step.statement.label()) == label) {
             return Ok(run);
@@ -146,11 +145,11 @@ impl FixTrial<'_, '_> {
     }
 
     /// `label` is that of the statement which the fix rewrites.
-    async fn search(&mut self, label: Option<Label>) -> Measured<Trial> {
+    async fn search(&mut self, label: Option<Label>) -> Fallible<Trial> {
         let mut explorer = Explorer::new(self.runner.project().budget, Shard::WHOLE);
         let mut own_plan = self.finding.run.plan.clone();
         for first in Role::OPERATIONS {
-            let plan = self.baseline.cast.starting_with(first);
+            let plan = self.baseline.operations.starting_with(first);
             let mut run = self.run_fixed(&plan, label).await?;
             // The first run after a restart fills caches, and so has steps that no other has.
             if run.steps.len() != self.baseline.starting_with(first).steps.len() {
@@ -184,7 +183,7 @@ impl FixTrial<'_, '_> {
                     .filter(|pause| Some(pause.label) == label)
                     .for_each(|pause| pause.label = rewritten.statement.label());
             }
-            if first == Role::A || !self.baseline.cast.is_identical() {
+            if first == Role::A || !self.baseline.operations.is_identical() {
                 explorer.branch_from(&run.plan, &run.traced());
             }
             explorer.observe(&run.traced());
@@ -222,7 +221,7 @@ impl FixTrial<'_, '_> {
         &mut self,
         mut run: Run,
         errors: &mut BTreeSet<Conflict>,
-    ) -> Measured<Option<Trial>> {
+    ) -> Fallible<Option<Trial>> {
         serial_runs::complete(self.runner, self.baseline, &mut run).await?;
         let conflicts = run.conflicts();
         for found in suspects::harms(self.baseline, &run) {

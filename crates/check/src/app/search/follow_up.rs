@@ -11,7 +11,7 @@ use crate::{
         },
         search::{fix_trial::FixTrial, pairs::Check, source_probe},
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 /// The most findings that get source lines, and a trial of their fix.
@@ -20,7 +20,7 @@ const TRIED_MAX: usize = 5;
 
 impl Check<'_> {
     /// `preview` is called before each trial. What the time does not allow stays undone.
-    pub(crate) async fn follow_up(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Measured<()> {
+    pub(crate) async fn follow_up(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Fallible<()> {
         let context = self.context;
         context.set_status(String::new());
         let places = self.places_to_locate();
@@ -47,20 +47,24 @@ impl Check<'_> {
         places.into_iter().take(LOCATED_MAX).map(|(_, place)| place).collect()
     }
 
-    async fn find_source_lines(&mut self, places: &[Place]) -> Measured<()> {
+    async fn find_source_lines(&mut self, places: &[Place]) -> Fallible<()> {
         for &Place { pair, index } in places {
             self.context.progress("Finding the source lines");
             let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
             let Finding { run, diagnosis, follow_up, .. } = &mut findings[index];
             self.runners[0].calibration = self.calibrations[pair].clone();
-            follow_up.sources =
-                source_probe::find(&mut self.runners[0], &baseline.cast, run, &diagnosis.culprits)
-                    .await?;
+            follow_up.sources = source_probe::find(
+                &mut self.runners[0],
+                &baseline.operations,
+                run,
+                &diagnosis.culprits,
+            )
+            .await?;
         }
         Ok(())
     }
 
-    async fn try_fixes(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Measured<()> {
+    async fn try_fixes(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Fallible<()> {
         let has_candidate = |finding: &Finding| {
             finding
                 .diagnosis

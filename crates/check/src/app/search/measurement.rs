@@ -12,7 +12,7 @@ use crate::{
             overlap,
             statement::{footprint::Footprint, parsed::Label},
         },
-        project::{cast::Cast, operation::Operation},
+        project::{operation::Operation, operation_pair::OperationPair},
         results::{
             check_result::CheckResult,
             pair_result::{PairResult, Skip},
@@ -21,7 +21,7 @@ use crate::{
         run::{actors::Conditions, calibration::Calibration, runner::Runner},
         search::{replay_pass, runs, serial_runs},
     },
-    engine::inconclusive::{Measured, inconclusive},
+    engine::inconclusive::{Fallible, inconclusive},
 };
 
 /// `learned` is the calibration of a pair that starts over. `None` if the pair needs no run.
@@ -29,59 +29,65 @@ pub(super) async fn measure<'a>(
     runners: &mut [Runner<'a>],
     result: &mut CheckResult<'a>,
     calibrations: &[Calibration],
-    cast: &Cast<'a>,
+    operations: &OperationPair<'a>,
     learned: Option<Calibration>,
-) -> Measured<Option<PairResult<'a>>> {
+) -> Fallible<Option<PairResult<'a>>> {
     let runner = &mut runners[0];
     let context = runner.testbed.context;
-    context.progress(format!("Running {} without concurrency", cast.name()));
+    context.progress(format!("Running {} without concurrency", operations.name()));
     let own = Role::OPERATIONS.map(|role| {
         let is_own = |(pair, _): &(&PairResult<'_>, _)| {
             pair.baseline
-                .cast
-                .operations()
-                .all(|(_, operation)| ptr::eq(operation, cast.operation(role)))
+                .operations
+                .iter()
+                .all(|(_, operation)| ptr::eq(operation, operations.get(role)))
         };
-        result.pairs.iter().zip(calibrations).find(is_own).filter(|_| !cast.has_one_operation())
+        result
+            .pairs
+            .iter()
+            .zip(calibrations)
+            .find(is_own)
+            .filter(|_| !operations.has_one_operation())
     });
     let mut known = None;
-    if let Some(visitor) = cast.operation(Role::B).recorded() {
+    if let Some(visitor) = operations.get(Role::B).recorded() {
         runner.calibration = own
             .into_iter()
             .flatten()
             .fold(learned.unwrap_or_default(), |known, (_, calibration)| known.with(calibration));
-        if !cast.has_one_operation()
+        if !operations.has_one_operation()
             && !success::is_replayed(
                 visitor,
-                &runner.run(cast, &cast.alone(Role::B)).await?,
+                &runner.run(operations, &operations.alone(Role::B)).await?,
                 Role::B,
                 &runner.ignored,
             )
         {
             if let Some(recording) = &mut result.recording {
-                note_refusal(runner, cast.operation(Role::B), recording).await?;
+                note_refusal(runner, operations.get(Role::B), recording).await?;
             }
             return Ok(None);
         }
-        if !mem::take(&mut runner.calibration.must_watch) || !cast.has_one_operation() {
-            known = serial_runs::measure_known(runner, cast.clone(), [true; 2]).await?;
+        if !mem::take(&mut runner.calibration.must_watch) || !operations.has_one_operation() {
+            known = serial_runs::measure_known(runner, operations.clone(), [true; 2]).await?;
         }
     } else if let [Some((first, first_calibration)), Some((second, second_calibration))] = own {
         if context.project.invariants.is_empty()
             && !overlap::conflict(&footprint(first), &footprint(second))
         {
-            result.independent.push(cast.clone());
+            result.independent.push(operations.clone());
             return Ok(None);
         }
         let calibration = first_calibration.clone().with(second_calibration);
         runner.calibration = learned.clone().unwrap_or(calibration);
-        runner.calibration.is_relayed |= cast.has_prepare() && context.project.serve.is_some();
+        runner.calibration.is_relayed |=
+            operations.has_prepare() && context.project.serve.is_some();
         let succeeds = |pair: &PairResult<'_>, role| {
             pair.baseline.starting_with(role).outcome.succeeded.contains(&role)
         };
         known = serial_runs::measure_known(
             runner,
-            cast.clone(),
+            operations.clone(),
             [succeeds(first, Role::A), succeeds(second, Role::B)],
         )
         .await?;
@@ -98,7 +104,7 @@ pub(super) async fn measure<'a>(
         None => {
             let tables: Vec<_> =
                 runner.testbed.stores.iter().flat_map(|store| store.tables.clone()).collect();
-            let baseline = serial_runs::measure(runner, cast.clone()).await;
+            let baseline = serial_runs::measure(runner, operations.clone()).await;
             // With a copy, the operation may create the table that is to be ignored.
             if context.copy_reason().is_none() {
                 runner.ignored.check(&tables)?;
@@ -115,9 +121,9 @@ async fn note_refusal(
     runner: &mut Runner<'_>,
     operation: &Operation,
     recording: &mut RecordingSummary,
-) -> Measured<()> {
+) -> Fallible<()> {
     let name = operation.name.as_deref().unwrap_or_default();
-    let own = Cast::pair(runner.project(), [operation; 2]);
+    let own = OperationPair::new(runner.project(), [operation; 2]);
     match replay_pass::replay(runner, &own, Role::B).await? {
         Ok(_) => recording.invalid_pairs += 1,
         Err(_) if recording.left_out.iter().any(|left_out| left_out.request == name) => {}
@@ -146,19 +152,19 @@ fn footprint(pair: &PairResult<'_>) -> Footprint {
 pub(super) async fn warm_up_others(
     runners: &mut [Runner<'_>],
     baseline: &mut Baseline<'_>,
-) -> Measured<()> {
+) -> Fallible<()> {
     let [first, others @ ..] = runners else { return Ok(()) };
     let background: BTreeSet<Label> = first.testbed.gate().borrow().background.clone();
-    let cast = &baseline.cast;
+    let operations = &baseline.operations;
     let runs = others.iter_mut().map(async |runner| {
         runner.calibration = first.calibration.clone();
         runner.testbed.gate().add_background(&background);
         let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
-        runner.run_under(cast, &cast.starting_with(Role::A), &warm_up).await?;
+        runner.run_under(operations, &operations.starting_with(Role::A), &warm_up).await?;
         runner.testbed.gate().forget_idle_statements();
-        Measured::Ok([
-            runs::run(runner, baseline, &cast.starting_with(Role::A)).await?,
-            runs::run(runner, baseline, &cast.starting_with(Role::B)).await?,
+        Fallible::Ok([
+            runs::run(runner, baseline, &operations.starting_with(Role::A)).await?,
+            runs::run(runner, baseline, &operations.starting_with(Role::B)).await?,
         ])
     });
     for (role, run) in try_join_all(runs)

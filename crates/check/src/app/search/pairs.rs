@@ -11,7 +11,9 @@ use crate::{
             ids::{Role, Slot},
             verdict::Severity,
         },
-        project::{cast::Cast, recorded_request::RecordedRequest, settings::Project},
+        project::{
+            operation_pair::OperationPair, recorded_request::RecordedRequest, settings::Project,
+        },
         recording::saved_requests::SavedRequest,
         results::{
             check_result::{CheckResult, TestbedFacts},
@@ -26,7 +28,7 @@ use crate::{
         testbed::{commands::refusals, context::Context, isolation, servers::Testbed},
         waits,
     },
-    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
 };
 
 /// Why a pair has no verdict, if the time was up.
@@ -63,7 +65,7 @@ enum Turned {
 }
 
 impl<'a> Check<'a> {
-    pub(crate) async fn start(context: &'a Context<'a>) -> Measured<Self> {
+    pub(crate) async fn start(context: &'a Context<'a>) -> Fallible<Self> {
         let timestamp = provenance::now();
         let mut runners = vec![Runner::new(Testbed::start(context, None).await?)];
         if let Some(violation) = runners[0].violation().await? {
@@ -97,14 +99,19 @@ impl<'a> Check<'a> {
             turns: Turns::default(),
             count: 0,
         };
-        casts(context.project).into_iter().for_each(|cast| check.add(cast, 0, None));
+        pairs(context.project).into_iter().for_each(|operations| check.add(operations, 0, None));
         Ok(check)
     }
 
     /// Adds a pair that gets its first turn in this round.
-    pub(crate) fn add(&mut self, cast: Cast<'a>, round: usize, calibration: Option<Calibration>) {
+    pub(crate) fn add(
+        &mut self,
+        operations: OperationPair<'a>,
+        round: usize,
+        calibration: Option<Calibration>,
+    ) {
         self.count += 1;
-        self.turns.add(cast, round, calibration);
+        self.turns.add(operations, round, calibration);
     }
 
     /// Forgets every pair.
@@ -146,14 +153,14 @@ impl<'a> Check<'a> {
     }
 
     /// Searches until every pair is done, or the time is up.
-    pub(crate) async fn search(&mut self, announce: Announce<'_>) -> Measured<()> {
+    pub(crate) async fn search(&mut self, announce: Announce<'_>) -> Fallible<()> {
         let context = self.context;
         context.start_clock();
         context.within_time(Box::pin(self.take_turns(announce))).await.transpose()?;
         if self.turns.iter().len() == 0 && self.result.recording.is_none() {
             return self.require_evidence().await;
         }
-        while let Some(Turn { cast, pair, .. }) = self.turns.remove() {
+        while let Some(Turn { operations, pair, .. }) = self.turns.remove() {
             let reason = match pair.filter(|pair| self.result.pairs[*pair].schedules() > 0) {
                 Some(pair) => {
                     let pair = &mut self.result.pairs[pair];
@@ -163,19 +170,19 @@ impl<'a> Check<'a> {
                         "a schedule looked wrong, but --time was up before that was confirmed. Raise --time, or select it with --only",
                     )
                 }
-                None if self.count_unreached(&cast, pair) => None,
+                None if self.count_unreached(&operations, pair) => None,
                 None => Some(OUT_OF_TIME),
             };
-            self.result.unchecked.extend(reason.map(|reason| (cast, reason.to_owned())));
+            self.result.unchecked.extend(reason.map(|reason| (operations, reason.to_owned())));
         }
         Ok(())
     }
 
     /// Makes a pair without a schedule a gap of the recording. Returns false if a verdict needs it.
-    fn count_unreached(&mut self, cast: &Cast<'_>, pair: Option<usize>) -> bool {
+    fn count_unreached(&mut self, operations: &OperationPair<'_>, pair: Option<usize>) -> bool {
         let Some(recording) = &mut self.result.recording else { return false };
-        let operation = cast.operation(Role::A);
-        if !cast.has_one_operation() {
+        let operation = operations.get(Role::A);
+        if !operations.has_one_operation() {
             recording.unreached_pairs += 1;
         } else if operation.recorded().is_some_and(RecordedRequest::is_primary) {
             return false;
@@ -200,7 +207,7 @@ impl<'a> Check<'a> {
         Some(self.context.deadline()? - kept)
     }
 
-    async fn take_turns(&mut self, announce: Announce<'_>) -> Measured<()> {
+    async fn take_turns(&mut self, announce: Announce<'_>) -> Fallible<()> {
         let restarts_max =
             if self.result.recording.is_some() { RECORDED_RESTARTS_MAX } else { RESTARTS_MAX };
         while self.turns.iter().len() > 0 && self.end().is_none_or(|end| Instant::now() < end) {
@@ -260,7 +267,7 @@ impl<'a> Check<'a> {
             {
                 return inconclusive(reason);
             }
-            self.result.unchecked.extend(self.turns.remove().map(|turn| (turn.cast, reason)));
+            self.result.unchecked.extend(self.turns.remove().map(|turn| (turn.operations, reason)));
             for runner in &mut self.runners {
                 runner.testbed.recover().await?;
             }
@@ -268,7 +275,7 @@ impl<'a> Check<'a> {
         Ok(())
     }
 
-    async fn take_turn(&mut self, announce: Announce<'_>) -> Measured<Turned> {
+    async fn take_turn(&mut self, announce: Announce<'_>) -> Fallible<Turned> {
         let end = self.end();
         let Self { turns, result, runners, calibrations, .. } = self;
         let Some(turn) = turns.next() else { return Ok(Turned::Ended) };
@@ -282,7 +289,7 @@ impl<'a> Check<'a> {
                     runners,
                     result,
                     calibrations,
-                    &turn.cast,
+                    &turn.operations,
                     turn.calibration.take(),
                 )
                 .await?
@@ -297,9 +304,9 @@ impl<'a> Check<'a> {
             }
         };
         // The retry of a request that is the same for both has the schedules of the pair before it.
-        let is_covered = turn.cast.operation(Role::A).is_same_for_both_buyers()
+        let is_covered = turn.operations.get(Role::A).is_same_for_both_buyers()
             && result.project.replay.is_none();
-        let explores_pauses = !(turn.cast.is_retry && is_covered);
+        let explores_pauses = !(turn.operations.is_retry && is_covered);
         let result = &mut result.pairs[pair];
         if result.skip.is_some() {
             return Ok(Turned::Ended);
@@ -360,7 +367,7 @@ impl<'a> Check<'a> {
     }
 
     /// A pass needs evidence that each operation, and the worker, did something.
-    async fn require_evidence(&mut self) -> Measured<()> {
+    async fn require_evidence(&mut self) -> Fallible<()> {
         let runner = &self.runners[0];
         let Some(first) = self.result.pairs.first().filter(|_| self.result.unchecked.is_empty())
         else {
@@ -384,7 +391,7 @@ impl<'a> Check<'a> {
         {
             let own = runs().flat_map(|(pair, run)| {
                 let roles =
-                    pair.baseline.cast.operations().filter(|(_, it)| ptr::eq(*it, operation));
+                    pair.baseline.operations.iter().filter(|(_, it)| ptr::eq(*it, operation));
                 roles
                     .filter(|(role, _)| run.endings.contains_key(role))
                     .map(move |(role, _)| (run, role))
@@ -428,10 +435,10 @@ impl<'a> Check<'a> {
     /// Ends the search early. The pairs that it has not reached get a row in the report too.
     pub(crate) fn abort(&mut self, reason: String) {
         while let Some(turn) = self.turns.remove() {
-            if turn.pair.is_none() && !self.count_unreached(&turn.cast, None) {
+            if turn.pair.is_none() && !self.count_unreached(&turn.operations, None) {
                 self.result
                     .unchecked
-                    .push((turn.cast, "the check ended before this pair".to_owned()));
+                    .push((turn.operations, "the check ended before this pair".to_owned()));
             }
         }
         self.result.aborted = Some(reason);
@@ -439,18 +446,20 @@ impl<'a> Check<'a> {
 }
 
 /// Each operation against itself comes first, because its failure is the easiest to explain.
-fn casts(project: &Project) -> Vec<Cast<'_>> {
+fn pairs(project: &Project) -> Vec<OperationPair<'_>> {
     let operations = project.operations();
     if let Some(replay) = &project.replay {
-        return vec![Cast::named(project, replay.operations.as_ref(), replay.is_retry)];
+        return vec![OperationPair::named(project, replay.operations.as_ref(), replay.is_retry)];
     }
-    let mut casts = Vec::new();
+    let mut pairs = Vec::new();
     for operation in operations {
-        casts.push(Cast::pair(project, [operation; 2]));
-        casts.extend(operation.is_idempotent.then(|| Cast::retry(project, operation)));
+        pairs.push(OperationPair::new(project, [operation; 2]));
+        pairs.extend(operation.is_idempotent.then(|| OperationPair::retry(project, operation)));
     }
     for (index, one) in operations.iter().enumerate() {
-        casts.extend(operations[index + 1..].iter().map(|other| Cast::pair(project, [one, other])));
+        pairs.extend(
+            operations[index + 1..].iter().map(|other| OperationPair::new(project, [one, other])),
+        );
     }
-    casts
+    pairs
 }

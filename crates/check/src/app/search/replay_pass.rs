@@ -8,13 +8,15 @@ use crate::{
     app::{
         judge::success,
         model::{history::History, ids::Role, statement::parsed::Label},
-        project::{cast::Cast, operation::Operation, recorded_request::RecordedRequest},
+        project::{
+            operation::Operation, operation_pair::OperationPair, recorded_request::RecordedRequest,
+        },
         recording::selection::{Selection, WrittenTables},
         run::{actors::Conditions, calibration::Calibration, runner::Runner},
         waits,
     },
     engine::{
-        inconclusive::{Inconclusive, Measured},
+        inconclusive::{Fallible, Inconclusive},
         text::{list, shorten},
     },
 };
@@ -44,7 +46,7 @@ enum Cause {
 
 /// What the replays have shown about the tables that the recorded requests wrote.
 #[derive(Default)]
-struct Steadiness {
+struct WriteTiming {
     /// A request wrote it before its response, both times.
     foreground: BTreeSet<String>,
     /// A request wrote it only one of the two times.
@@ -53,7 +55,7 @@ struct Steadiness {
     steady: BTreeSet<String>,
 }
 
-impl Steadiness {
+impl WriteTiming {
     fn add(&mut self, recorded: &WrittenTables, replayed: &WrittenTables) {
         self.foreground.extend(&recorded.before_response & &replayed.before_response);
         self.erratic.extend(&recorded.all ^ &replayed.all);
@@ -71,11 +73,11 @@ pub(super) async fn replay_all(
     runner: &mut Runner<'_>,
     operations: &[Operation],
     selection: &mut Selection,
-) -> Measured<Vec<bool>> {
+) -> Fallible<Vec<bool>> {
     let ended_at = Instant::now();
     let project = runner.project();
     let count = selection.selected.len();
-    let mut steadiness = Steadiness::default();
+    let mut write_timing = WriteTiming::default();
     let mut failures = Vec::new();
     for (index, (operation, selected)) in operations.iter().zip(&selection.selected).enumerate() {
         runner
@@ -83,12 +85,12 @@ pub(super) async fn replay_all(
             .context
             .progress(format!("Replaying each request alone: {index} of {count}"));
         runner.calibration = selected.calibration.clone();
-        let cast = Cast::pair(project, [operation; 2]);
-        match replay(runner, &cast, Role::B).await? {
-            Ok(run) => steadiness.add(&selected.tables, &WrittenTables::of(&run)),
+        let operations = OperationPair::new(project, [operation; 2]);
+        match replay(runner, &operations, Role::B).await? {
+            Ok(run) => write_timing.add(&selected.tables, &WrittenTables::of(&run)),
             Err((status, difference)) => {
                 let cause = match status {
-                    _ if replay(runner, &cast, Role::A).await?.is_ok() => Cause::Memory,
+                    _ if replay(runner, &operations, Role::A).await?.is_ok() => Cause::Memory,
                     Some(401 | 403 | 419) => Cause::Token,
                     _ if project.files.is_empty() => Cause::File,
                     _ => Cause::Other,
@@ -128,7 +130,7 @@ pub(super) async fn replay_all(
             && is_primary(*index)
             && !is_majority(&failures, primary_count.max(WATCHED_MAX));
         replays[*index] = may_be_cache
-            && replay(runner, &Cast::pair(project, [&operations[*index]; 2]), Role::B)
+            && replay(runner, &OperationPair::new(project, [&operations[*index]; 2]), Role::B)
                 .await?
                 .is_ok();
         if replays[*index] {
@@ -142,26 +144,26 @@ pub(super) async fn replay_all(
         return Err(most_fail(selection, &failures, *cause));
     }
     time::sleep_until(ended_at + waits::LATE_WORK).await;
-    account_for_late_work(runner, selection, &steadiness);
+    account_for_late_work(runner, selection, &write_timing);
     Ok(replays)
 }
 
 /// The run, or else the status that it got, and how it differs from the recording.
 pub(super) async fn replay(
     runner: &mut Runner<'_>,
-    cast: &Cast<'_>,
+    operations: &OperationPair<'_>,
     role: Role,
-) -> Measured<Result<History, (Option<u16>, String)>> {
+) -> Fallible<Result<History, (Option<u16>, String)>> {
     let conditions = Conditions { is_warm_up: true, ..Conditions::default() };
-    let run = match runner.run_under(cast, &cast.alone(role), &conditions).await {
+    let run = match runner.run_under(operations, &operations.alone(role), &conditions).await {
         Ok(run) => run,
         Err(Inconclusive(reason)) => {
             runner.testbed.recover().await?;
             return Ok(Err((None, shorten(&reason, 300).trim_end_matches('.').to_owned())));
         }
     };
-    let Some(request) = cast
-        .operation(role)
+    let Some(request) = operations
+        .get(role)
         .recorded()
         .filter(|request| !success::is_replayed(request, &run, role, &runner.ignored))
     else {
@@ -203,7 +205,7 @@ fn most_fail(
 fn account_for_late_work(
     runner: &mut Runner<'_>,
     selection: &mut Selection,
-    steadiness: &Steadiness,
+    write_timing: &WriteTiming,
 ) {
     let gate = runner.testbed.gate().clone();
     let mut late = mem::take(&mut selection.late_writes);
@@ -226,7 +228,7 @@ fn account_for_late_work(
     gate.add_background(&polls);
     note_unowned_writes(
         selection,
-        &late.values().cloned().collect::<BTreeSet<_>>() - &steadiness.steady,
+        &late.values().cloned().collect::<BTreeSet<_>>() - &write_timing.steady,
     );
     if selection.primary_count() <= WATCHED_MAX {
         selection
@@ -234,7 +236,7 @@ fn account_for_late_work(
             .iter_mut()
             .for_each(|selected| selected.calibration.must_watch |= !late.is_empty());
     } else {
-        late.retain(|_, table| steadiness.is_background(table));
+        late.retain(|_, table| write_timing.is_background(table));
         gate.add_background(&late.keys().copied().collect());
         selection.summary.background_tables = late.into_values().collect();
         runner.ignored.add_background(&selection.summary.background_tables);

@@ -4,17 +4,17 @@ use crate::{
     app::{
         judge::{baseline::Baseline, observation::Observer, outcome::Run},
         model::plan::Plan,
-        project::cast::Cast,
+        project::operation_pair::OperationPair,
         run::{actors::Conditions, runner::Runner},
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 pub(super) async fn run(
     runner: &mut Runner<'_>,
     baseline: &Baseline<'_>,
     plan: &Plan,
-) -> Measured<Run> {
+) -> Fallible<Run> {
     run_under(runner, baseline, plan, &Conditions::default()).await
 }
 
@@ -23,16 +23,16 @@ pub(super) async fn run_under(
     baseline: &Baseline<'_>,
     plan: &Plan,
     conditions: &Conditions,
-) -> Measured<Run> {
-    Ok(baseline.observer.observe(runner.run_under(&baseline.cast, plan, conditions).await?))
+) -> Fallible<Run> {
+    Ok(baseline.observer.observe(runner.run_under(&baseline.operations, plan, conditions).await?))
 }
 
 /// Runs a pair that has no baseline yet.
 pub(super) async fn initial(
     runner: &mut Runner<'_>,
-    cast: &Cast<'_>,
+    operations: &OperationPair<'_>,
     plan: &Plan,
-) -> Measured<Run> {
-    let history = runner.run(cast, plan).await?;
-    Ok(Observer::new(cast, &runner.ignored, &[]).observe(history))
+) -> Fallible<Run> {
+    let history = runner.run(operations, plan).await?;
+    Ok(Observer::new(operations, &runner.ignored, &[]).observe(history))
 }

@@ -12,7 +12,7 @@ use crate::{
             evidence::{Entry, Evidence},
         },
         model::{statement::catalog::Catalog, verdict::Verdict},
-        project::{cast::Cast, ignored_data::Ignored, settings::Project},
+        project::{ignored_data::Ignored, operation_pair::OperationPair, settings::Project},
         recording::saved_requests::{self, SavedRequest},
         results::{
             check_result::{CheckResult, TestbedFacts},
@@ -22,7 +22,7 @@ use crate::{
         },
         search::sweep,
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 #[derive(Serialize, Deserialize)]
@@ -40,18 +40,19 @@ pub(crate) struct SavedResult {
     #[serde(default)]
     requests: Vec<SavedRequest>,
     pairs: Vec<SavedPair>,
-    unchecked: Vec<(SavedCast, String)>,
+    unchecked: Vec<(SavedOperations, String)>,
     #[serde(default)]
-    independent: Vec<SavedCast>,
+    independent: Vec<SavedOperations>,
     aborted: Option<String>,
 }
 
 /// The names of the operations, and whether B is a retry.
-type SavedCast = (Option<[String; 2]>, bool);
+type SavedOperations = (Option<[String; 2]>, bool);
 
 #[derive(Serialize, Deserialize)]
 struct SavedPair {
-    cast: SavedCast,
+    #[serde(alias = "cast")]
+    operations: SavedOperations,
     progress: Progress,
     #[serde(default)]
     background_tables: BTreeSet<String>,
@@ -66,11 +67,11 @@ impl SavedCheck {
         catalog: Catalog,
         requests: Vec<SavedRequest>,
     ) -> Self {
-        let cast = |cast: &Cast<'_>| (cast.names(), cast.is_retry);
+        let operations = |operations: &OperationPair<'_>| (operations.names(), operations.is_retry);
         let follow_up = |it: &Finding| (it.harm.verdict, it.schedule_number, it.follow_up.clone());
         let pair = |pair: &PairResult<'_>| {
             Some(SavedPair {
-                cast: cast(&pair.baseline.cast),
+                operations: operations(&pair.baseline.operations),
                 progress: pair.progress.clone(),
                 background_tables: pair.baseline.observer.ignored.background(),
                 evidence: pair.baseline.evidence.clone()?,
@@ -83,13 +84,17 @@ impl SavedCheck {
             recording: result.recording.clone(),
             requests,
             pairs: result.pairs.iter().filter_map(pair).collect(),
-            unchecked: result.unchecked.iter().map(|(it, why)| (cast(it), why.clone())).collect(),
-            independent: result.independent.iter().map(cast).collect(),
+            unchecked: result
+                .unchecked
+                .iter()
+                .map(|(it, why)| (operations(it), why.clone()))
+                .collect(),
+            independent: result.independent.iter().map(operations).collect(),
             aborted: result.aborted.clone(),
         }))
     }
 
-    pub(crate) fn write(&self, path: &Path) -> Measured<()> {
+    pub(crate) fn write(&self, path: &Path) -> Fallible<()> {
         Ok(fs::write(path, serde_json::to_vec(self)?)?)
     }
 }
@@ -115,23 +120,26 @@ impl SavedResult {
         };
         let names = || selection.selected.iter().map(|selected| &selected.name);
         let plan = sweep::plan(project, &selection, &Vec::from_iter(names().map(replays)));
-        let is_planned =
-            |(names, _): &SavedCast| plan.iter().any(|(cast, ..)| cast.names() == *names);
-        self.pairs.retain(|pair| is_planned(&pair.cast));
-        self.unchecked.retain(|(cast, _)| is_planned(cast));
+        let is_planned = |(names, _): &SavedOperations| {
+            plan.iter().any(|(operations, ..)| operations.names() == *names)
+        };
+        self.pairs.retain(|pair| is_planned(&pair.operations));
+        self.unchecked.retain(|(operations, _)| is_planned(operations));
 
         let checked = names().filter(|name| replays(name)).cloned().collect();
         let RecordingSummary { requests, writing, merged, filtered, .. } = selection.summary;
         self.recording =
             Some(RecordingSummary { requests, writing, merged, filtered, checked, ..saved });
-        Ok(plan.iter().map(|(cast, ..)| cast.name()).collect())
+        Ok(plan.iter().map(|(operations, ..)| operations.name()).collect())
     }
 
     /// Parses, observes, judges and diagnoses the runs, as the check that made them did.
     pub(crate) fn judge(mut self, project: &Project) -> serde_json::Result<CheckResult<'_>> {
         self.plan(project)?;
         let Self { testbed, catalog, recording, pairs, unchecked, independent, aborted, .. } = self;
-        let cast = |(names, is_retry): SavedCast| Cast::named(project, names.as_ref(), is_retry);
+        let operations = |(names, is_retry): SavedOperations| {
+            OperationPair::named(project, names.as_ref(), is_retry)
+        };
         let judge_pair = |mut saved: SavedPair| {
             let mut ignored = Ignored::new(&project.ignore, testbed.heartbeats.clone());
             ignored.add_background(&saved.background_tables);
@@ -141,8 +149,12 @@ impl SavedResult {
                 .into_iter()
                 .for_each(|run| run.history.parse_again(project.db, &catalog));
             let serial = mem::take(&mut saved.evidence.serial);
-            let baseline =
-                Baseline::new(cast(saved.cast), &ignored, serial, saved.evidence.order_varies);
+            let baseline = Baseline::new(
+                operations(saved.operations),
+                &ignored,
+                serial,
+                saved.evidence.order_varies,
+            );
 
             let mut pair = PairResult::new(baseline);
             pair.progress = saved.progress;
@@ -152,7 +164,7 @@ impl SavedResult {
                 }
                 match entry {
                     Entry::Reference(run) => pair.baseline.add_reference(run),
-                    Entry::Schedule(examination) => pair.add_schedule(&examination),
+                    Entry::Schedule(schedule) => pair.add_schedule(&schedule),
                     Entry::Orders => pair.compare_orders(),
                 }
             }
@@ -168,8 +180,8 @@ impl SavedResult {
         Ok(CheckResult {
             project,
             pairs: pairs.into_iter().map(judge_pair).collect(),
-            unchecked: unchecked.into_iter().map(|(it, reason)| (cast(it), reason)).collect(),
-            independent: independent.into_iter().map(cast).collect(),
+            unchecked: unchecked.into_iter().map(|(it, reason)| (operations(it), reason)).collect(),
+            independent: independent.into_iter().map(operations).collect(),
             recording,
             aborted,
             timestamp: String::new(),

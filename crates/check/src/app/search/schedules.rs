@@ -11,7 +11,7 @@ use tokio::time::{Duration, Instant};
 
 use crate::{
     app::{
-        judge::{evidence::Examination, harm::Harm, outcome::Run, serial_orders, suspects},
+        judge::{evidence::ScheduleRuns, harm::Harm, outcome::Run, serial_orders, suspects},
         model::{
             coverage::Budget,
             ids::{Role, Slot},
@@ -24,7 +24,7 @@ use crate::{
             step::Step,
             verdict::{Severity, Verdict},
         },
-        project::cast::Cast,
+        project::operation_pair::OperationPair,
         results::{
             finding::Finding,
             pair_result::{PairResult, Progress},
@@ -41,7 +41,7 @@ use crate::{
         },
         waits,
     },
-    engine::{inconclusive::Measured, redis_command::KeyId},
+    engine::{inconclusive::Fallible, redis_command::KeyId},
 };
 
 /// How often a replayed schedule must pass: usually, and if the order of statements varies.
@@ -52,7 +52,7 @@ const VARYING_REPLAY_PASSES: usize = 30;
 const VARYING_ROUNDS: usize = 12;
 
 /// Receives each failure as soon as it is confirmed.
-pub(crate) type Announce<'a> = &'a dyn Fn(&Finding, &Cast<'_>);
+pub(crate) type Announce<'a> = &'a dyn Fn(&Finding, &OperationPair<'_>);
 
 /// What a pair's next turn goes on with.
 #[derive(Default)]
@@ -81,7 +81,7 @@ pub(super) struct Search<'s, 'a> {
 impl Search<'_, '_> {
     /// Runs about this many schedules, or ends the search. Returns false if the serial runs have
     /// become invalid, so that the pair must start over.
-    pub(super) async fn turn(&mut self, schedules: usize) -> Measured<bool> {
+    pub(super) async fn turn(&mut self, schedules: usize) -> Fallible<bool> {
         let limit = self.result.schedules() + schedules;
         if let Some(suspect) = self.result.suspect.take() {
             self.examine_within(
@@ -106,7 +106,7 @@ impl Search<'_, '_> {
         Ok(true)
     }
 
-    async fn start(&mut self) -> Measured<Phase> {
+    async fn start(&mut self) -> Fallible<Phase> {
         if let Some(run) =
             self.result.baseline.serial.iter().find(|run| run.outcome.violation.is_some()).cloned()
         {
@@ -120,7 +120,7 @@ impl Search<'_, '_> {
         {
             return Ok(Phase::Done);
         }
-        if !self.result.baseline.cast.is_retry {
+        if !self.result.baseline.operations.is_retry {
             return Ok(self.pauses());
         }
         let twice = self.result.baseline.starting_with(Role::A).clone();
@@ -134,7 +134,7 @@ impl Search<'_, '_> {
 
     fn pauses(&mut self) -> Phase {
         if !self.explores_pauses
-            || self.result.baseline.cast.is_retry && self.result.failures().next().is_some()
+            || self.result.baseline.operations.is_retry && self.result.failures().next().is_some()
         {
             return Phase::End;
         }
@@ -142,7 +142,7 @@ impl Search<'_, '_> {
         let baseline = &self.result.baseline;
         let mut explorer = Explorer::new(project.budget, project.shard);
         baseline.serial.iter().for_each(|run| explorer.observe(&run.traced()));
-        for run in &baseline.serial[..if baseline.cast.is_identical() { 1 } else { 2 }] {
+        for run in &baseline.serial[..if baseline.operations.is_identical() { 1 } else { 2 }] {
             explorer.branch_from(&run.plan, &pausable(run, &baseline.serial));
         }
         self.result.progress.coverage = explorer.coverage();
@@ -159,7 +159,7 @@ impl Search<'_, '_> {
         }
     }
 
-    async fn finish(&mut self) -> Measured<bool> {
+    async fn finish(&mut self) -> Fallible<bool> {
         let baseline = &mut self.result.baseline;
         let runner = &mut self.runners[0];
         // An application that has begun to refuse everything, as a rate limit does, looks like one that aborts.
@@ -169,11 +169,11 @@ impl Search<'_, '_> {
                 return Ok(false);
             }
         }
-        if baseline.cast.has_one_operation()
+        if baseline.operations.has_one_operation()
             && !runner.project().invariants.is_empty()
             && self.result.findings.is_empty()
         {
-            let alone = runs::run(runner, baseline, &baseline.cast.alone(Role::A)).await?;
+            let alone = runs::run(runner, baseline, &baseline.operations.alone(Role::A)).await?;
             if alone.outcome.violation.is_some() {
                 baseline.add_reference(alone.clone());
                 self.examine(alone, &Conditions::default()).await?;
@@ -186,7 +186,7 @@ impl Search<'_, '_> {
     }
 
     /// Returns false if the statements have changed, so that the schedule no longer applies.
-    async fn replay(&mut self, replay: &Replay) -> Measured<bool> {
+    async fn replay(&mut self, replay: &Replay) -> Fallible<bool> {
         let baseline = &self.result.baseline;
         let pauses = replay
             .pauses
@@ -228,7 +228,7 @@ impl Search<'_, '_> {
         let baseline = &self.result.baseline;
         match fault {
             Some(Fault { kind: FaultKind::WriteError, .. }) => baseline.alone(Role::A).plan.clone(),
-            _ => baseline.cast.starting_with(first),
+            _ => baseline.operations.starting_with(first),
         }
     }
 
@@ -247,7 +247,7 @@ impl Search<'_, '_> {
     }
 
     /// Runs the operation twice, with the next fault in the first run.
-    async fn inject_fault(&mut self) -> Measured<()> {
+    async fn inject_fault(&mut self) -> Fallible<()> {
         let Phase::Faults(faults) = self.phase else { return Ok(()) };
         let Budget { schedules, covers_single_pauses } = self.runners[0].project().budget;
         let Progress { faults: injected, faults_missed, .. } = self.result.progress;
@@ -261,7 +261,7 @@ impl Search<'_, '_> {
         self.runners[0]
             .testbed
             .context
-            .progress(format!("Interrupting {}", self.result.baseline.cast.title(Slot::A)));
+            .progress(format!("Interrupting {}", self.result.baseline.operations.title(Slot::A)));
         let conditions = self.conditions(Some(fault));
         let plan = self.plan_with(Some(fault), Role::A);
         let run = runs::run_under(&mut self.runners[0], &self.result.baseline, &plan, &conditions)
@@ -276,7 +276,7 @@ impl Search<'_, '_> {
     }
 
     /// Runs the next schedule on each testbed.
-    async fn explore(&mut self) -> Measured<()> {
+    async fn explore(&mut self) -> Fallible<()> {
         let depth = self.depth();
         let remaining = self.remaining();
         let Phase::Pauses(explorer) = self.phase else { return Ok(()) };
@@ -287,11 +287,11 @@ impl Search<'_, '_> {
             *self.phase = Phase::End;
             return Ok(());
         }
-        let cast = &self.result.baseline.cast;
+        let operations = &self.result.baseline.operations;
         let done = self.result.schedules();
         self.runners[0].testbed.context.progress(format!(
             "Searching {}: {done} of {} schedules",
-            cast.name(),
+            operations.name(),
             done + remaining
         ));
         let calibration = self.runners[0].calibration.clone();
@@ -317,7 +317,7 @@ impl Search<'_, '_> {
         Ok(())
     }
 
-    async fn repeat_if_varying(&mut self, plan: &Plan) -> Measured<()> {
+    async fn repeat_if_varying(&mut self, plan: &Plan) -> Fallible<()> {
         let rounds = if self.result.baseline.order_varies && plan.pauses.len() == 1 {
             VARYING_ROUNDS
         } else {
@@ -343,7 +343,7 @@ impl Search<'_, '_> {
     }
 
     /// Judges a run, and records what is new and can be confirmed.
-    async fn examine(&mut self, run: Run, conditions: &Conditions) -> Measured<()> {
+    async fn examine(&mut self, run: Run, conditions: &Conditions) -> Fallible<()> {
         self.examine_within(run, conditions, waits::CONFIRMATION).await
     }
 
@@ -353,25 +353,24 @@ impl Search<'_, '_> {
         run: Run,
         conditions: &Conditions,
         limit: Duration,
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         let is_limited =
             self.runners[0].project().recording.is_some() && !run.plan.pauses.is_empty();
-        let mut examination = Examination::new(run, self.result.schedules());
+        let mut schedule = ScheduleRuns::new(run, self.result.schedules());
         let PairResult { baseline, findings, progress, .. } = &mut *self.result;
         progress.has_suspect = true;
         let runner = &mut self.runners[0];
         runner.cutoff = is_limited.then(|| Instant::now() + limit);
         let investigated =
-            confirmation::investigate(runner, baseline, &mut examination, conditions, findings)
-                .await;
+            confirmation::investigate(runner, baseline, &mut schedule, conditions, findings).await;
         if runner.cutoff.take().is_none() && is_limited {
-            self.result.suspect = Some(examination.run);
+            self.result.suspect = Some(schedule.run);
             return Ok(());
         }
         investigated?;
         progress.has_suspect = false;
         let known = self.result.findings.len();
-        self.result.add_schedule(&examination);
+        self.result.add_schedule(&schedule);
         self.announce(known);
         Ok(())
     }
@@ -381,19 +380,19 @@ impl Search<'_, '_> {
         let new = self.result.findings[known..].iter().filter(|finding| {
             finding.severity == Severity::Failure && !self.result.progress.is_replay
         });
-        new.for_each(|finding| (self.announce)(finding, &self.result.baseline.cast));
+        new.for_each(|finding| (self.announce)(finding, &self.result.baseline.operations));
     }
 
-    async fn compare_orders(&mut self) -> Measured<()> {
+    async fn compare_orders(&mut self) -> Fallible<()> {
         // A time or a token may look like a value that depends on the order, until it is repeated.
         for first in Role::OPERATIONS {
             let baseline = &mut self.result.baseline;
-            if baseline.cast.is_retry
+            if baseline.operations.is_retry
                 || serial_orders::order_dependence(&baseline.references).is_none()
             {
                 return Ok(());
             }
-            let plan = baseline.cast.starting_with(first);
+            let plan = baseline.operations.starting_with(first);
             sample(&mut self.runners[0], baseline, &plan, Pace::Usual).await?;
         }
         let known = self.result.findings.len();
@@ -403,7 +402,7 @@ impl Search<'_, '_> {
     }
 
     /// Bisects the later pauses of the same actor for the last one that does the worst harm.
-    async fn find_window_end(&mut self) -> Measured<()> {
+    async fn find_window_end(&mut self) -> Fallible<()> {
         let is_slow = self.runners[0].calibration.restart_reason.is_some() || self.end.is_some();
         let PairResult { baseline, findings, .. } = &mut *self.result;
         let Some(finding) =

@@ -19,7 +19,7 @@ use crate::{
             plan::{Experiment, Plan},
             step::Step,
         },
-        project::cast::Cast,
+        project::operation_pair::OperationPair,
         run::{
             actors::{Conditions, Pace},
             runner::Runner,
@@ -27,75 +27,81 @@ use crate::{
         search::runs,
         testbed::exit_code_probe,
     },
-    engine::inconclusive::{Inconclusive, Measured},
+    engine::inconclusive::{Fallible, Inconclusive},
 };
 
 /// The serial runs, or the one in which an operation ended as it should not, with that operation.
 type Repeated = Result<Vec<Run>, (Box<Run>, Role)>;
 
 /// Measures operations that have not run yet, and calibrates the runner for them.
-pub(super) async fn measure<'a>(runner: &mut Runner<'_>, cast: Cast<'a>) -> Measured<Baseline<'a>> {
-    let warm_up = warm_up(runner, &cast).await?;
+pub(super) async fn measure<'a>(
+    runner: &mut Runner<'_>,
+    operations: OperationPair<'a>,
+) -> Fallible<Baseline<'a>> {
+    let warm_up = warm_up(runner, &operations).await?;
     let must_succeed = runner.project().operations().len() == 1;
     if must_succeed && !warm_up.outcome.succeeded.contains(&Role::A) {
         let reason = "the command failed without concurrency. It must succeed on the seed data";
         return Err(runner.explain(reason, &warm_up, Role::A).await);
     }
-    let first = first_sample(runner, &cast, &warm_up).await?;
-    let mut serial = serial_runs(runner, &cast, first, &warm_up, must_succeed).await?;
+    let first = first_sample(runner, &operations, &warm_up).await?;
+    let mut serial = serial_runs(runner, &operations, first, &warm_up, must_succeed).await?;
     if let Err((run, _)) = &serial
         && restart_from_now(runner, &warm_up, run)
     {
-        let first = runs::initial(runner, &cast, &warm_up.plan).await?;
-        serial = serial_runs(runner, &cast, first, &warm_up, must_succeed).await?;
+        let first = runs::initial(runner, &operations, &warm_up.plan).await?;
+        serial = serial_runs(runner, &operations, first, &warm_up, must_succeed).await?;
     }
     let serial = match serial {
         Ok(serial) => serial,
-        Err((run, role)) => return Err(explain_unrepeatable(runner, &cast, &run, role).await),
+        Err((run, role)) => return Err(explain_unrepeatable(runner, &operations, &run, role).await),
     };
-    if cast.has_one_operation() && !cast.is_retry && serial[0].outcome.succeeded.len() == 2 {
-        exit_code_probe::require_failure(&runner.testbed.commands, &cast.operation(Role::A).action)
+    if operations.has_one_operation()
+        && !operations.is_retry
+        && serial[0].outcome.succeeded.len() == 2
+    {
+        exit_code_probe::require_failure(&runner.testbed.commands, &operations.get(Role::A).action)
             .await?;
     }
     let order_varies =
         repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
-    baseline(runner, cast, serial, order_varies).await
+    baseline(runner, operations, serial, order_varies).await
 }
 
 /// Measures operations that the runner is calibrated for. `None` unless each ends as `succeeds`
 /// says when it runs first.
 pub(super) async fn measure_known<'a>(
     runner: &mut Runner<'_>,
-    cast: Cast<'a>,
+    operations: OperationPair<'a>,
     succeeds: [bool; 2],
-) -> Measured<Option<Baseline<'a>>> {
+) -> Fallible<Option<Baseline<'a>>> {
     let mut serial = Vec::new();
     for (first, succeeds) in Role::OPERATIONS.into_iter().zip(succeeds) {
-        let run = runs::initial(runner, &cast, &cast.starting_with(first)).await?;
+        let run = runs::initial(runner, &operations, &operations.starting_with(first)).await?;
         if run.outcome.succeeded.contains(&first) != succeeds {
             return Ok(None);
         }
         serial.push(run);
     }
     let order_varies = repeatability::order_varies(&[&serial[0], &serial[1]]);
-    baseline(runner, cast, serial, order_varies).await.map(Some)
+    baseline(runner, operations, serial, order_varies).await.map(Some)
 }
 
 /// Adds the runs of one operation that every judgement of this pair needs. Any other order runs
 /// when a schedule calls for it.
 async fn baseline<'a>(
     runner: &mut Runner<'_>,
-    cast: Cast<'a>,
+    operations: OperationPair<'a>,
     serial: Vec<Run>,
     order_varies: bool,
-) -> Measured<Baseline<'a>> {
+) -> Fallible<Baseline<'a>> {
     serial.iter().for_each(|run| learn_timing(runner, run));
-    let mut baseline = Baseline::new(cast, &runner.ignored, serial, order_varies);
+    let mut baseline = Baseline::new(operations, &runner.ignored, serial, order_varies);
     // Two operations may cancel each other out.
     let may_cancel =
         !baseline.has_effects() && baseline.serial[0].steps.iter().any(Step::has_effect);
-    if may_cancel || baseline.cast.is_retry {
-        let plan = baseline.cast.alone(Role::A);
+    if may_cancel || baseline.operations.is_retry {
+        let plan = baseline.operations.alone(Role::A);
         sample(runner, &mut baseline, &plan, Pace::Usual).await?;
     }
     Ok(baseline)
@@ -107,12 +113,12 @@ pub(super) async fn complete(
     runner: &mut Runner<'_>,
     baseline: &mut Baseline<'_>,
     run: &mut Run,
-) -> Measured<()> {
+) -> Fallible<()> {
     let mut tried = BTreeSet::new();
     let is_unusual = |judgement: Judgement| {
         !judgement.harms.is_empty() || judgement.gaps.contains_key(&Gap::UncomparedEffect)
     };
-    let experiment = baseline.cast.experiment(run);
+    let experiment = baseline.operations.experiment(run);
     while is_unusual(judgement::judge(run, experiment, baseline, Reruns::default())) {
         let unlearned = unlearned_orders(baseline, run);
         let is_unmatched =
@@ -137,7 +143,7 @@ fn unlearned_orders(baseline: &Baseline<'_>, run: &Run) -> Vec<Plan> {
     // The operation that was paused mostly ends last.
     plans.sort_by_key(|plan| plan.order.first() == run.plan.order.first());
     // A retry is compared with one run, whichever of its two attempts succeed.
-    if baseline.cast.experiment(run) != Experiment::Interleave {
+    if baseline.operations.experiment(run) != Experiment::Interleave {
         let compared = suspects::harms(baseline, run).into_iter().map(|harm| harm.nearest);
         plans.splice(..0, compared.filter(|plan| baseline.references.has_single_sample(plan)));
     }
@@ -146,23 +152,23 @@ fn unlearned_orders(baseline: &Baseline<'_>, run: &Run) -> Vec<Plan> {
 
 /// The serial orders that have not run yet, and that could end as this run did.
 fn missing_orders(baseline: &Baseline<'_>, run: &Run) -> Vec<Plan> {
-    let cast = &baseline.cast;
+    let operations = &baseline.operations;
     let Outcome { succeeded, skipped, .. } = &run.outcome;
     let active = succeeded - skipped;
     let mut plans = Vec::new();
     if run.steps.iter().any(|step| step.slot == Slot::Worker2 && !step.is_poll && step.has_effect())
     {
-        plans.push(Plan { swaps_workers: true, ..cast.starting_with(Role::A) });
+        plans.push(Plan { swaps_workers: true, ..operations.starting_with(Role::A) });
     }
     if active.len() < 2 {
         let candidates =
             Role::OPERATIONS.into_iter().filter(|role| active.is_empty() || active.contains(role));
-        plans.extend(candidates.map(|role| cast.alone(role)));
+        plans.extend(candidates.map(|role| operations.alone(role)));
     }
-    if cast.has_workers {
-        plans.extend(Role::OPERATIONS.map(|first| cast.order(&[first, first.other()], 2)));
+    if operations.has_workers {
+        plans.extend(Role::OPERATIONS.map(|first| operations.order(&[first, first.other()], 2)));
     }
-    if active.is_empty() && cast.has_prepare() {
+    if active.is_empty() && operations.has_prepare() {
         plans.push(Plan::serial(&[]));
     }
     plans.retain(|plan| baseline.serial.iter().all(|run| run.plan != *plan));
@@ -175,7 +181,7 @@ pub(super) async fn is_repeatable(
     runner: &mut Runner<'_>,
     baseline: &Baseline<'_>,
     role: Role,
-) -> Measured<bool> {
+) -> Fallible<bool> {
     let first = baseline.starting_with(role);
     let run = runs::run(runner, baseline, &first.plan).await?;
     if run.outcome.succeeded.contains(&role) == first.outcome.succeeded.contains(&role) {
@@ -183,7 +189,7 @@ pub(super) async fn is_repeatable(
     }
     match restart_from_now(runner, first, &run) {
         true => Ok(false),
-        false => Err(explain_unrepeatable(runner, &baseline.cast, &run, role).await),
+        false => Err(explain_unrepeatable(runner, &baseline.operations, &run, role).await),
     }
 }
 
@@ -193,7 +199,7 @@ pub(super) async fn sample(
     baseline: &mut Baseline<'_>,
     plan: &Plan,
     pace: Pace,
-) -> Measured<()> {
+) -> Fallible<()> {
     let conditions = Conditions { pace, ..Conditions::default() };
     let run = runs::run_under(runner, baseline, plan, &conditions).await?;
     if run.is_complete() {
@@ -204,22 +210,22 @@ pub(super) async fn sample(
 }
 
 /// Fills pools and caches, and learns what the user's processes do on their own.
-async fn warm_up(runner: &mut Runner<'_>, cast: &Cast<'_>) -> Measured<Run> {
-    let plan = cast.starting_with(Role::A);
+async fn warm_up(runner: &mut Runner<'_>, operations: &OperationPair<'_>) -> Fallible<Run> {
+    let plan = operations.starting_with(Role::A);
     // Only the relay passes the cookies of `prepare` on.
-    runner.calibration.is_relayed = cast.has_prepare() && runner.project().serve.is_some();
+    runner.calibration.is_relayed = operations.has_prepare() && runner.project().serve.is_some();
     runner.testbed.gate().forget_idle_statements();
     let job_gap = runner.calibration.timing.job_gap;
     let conditions = Conditions { is_watched: true, is_warm_up: true, ..Conditions::default() };
-    let history = runner.run_under(cast, &plan, &conditions).await?;
-    let run = Observer::new(cast, &runner.ignored, &[]).observe(history);
+    let history = runner.run_under(operations, &plan, &conditions).await?;
+    let run = Observer::new(operations, &runner.ignored, &[]).observe(history);
     learn_timing(runner, &run);
     let calibration = &mut runner.calibration;
     let linger = calibration.background.learn(&runner.testbed, &runner.ignored, &run)?;
     // The operations of that run may have overlapped.
     let has_slowed = linger > calibration.timing.linger || calibration.timing.job_gap > job_gap;
     calibration.timing.linger = calibration.timing.linger.max(linger);
-    if has_slowed { runs::initial(runner, cast, &plan).await } else { Ok(run) }
+    if has_slowed { runs::initial(runner, operations, &plan).await } else { Ok(run) }
 }
 
 fn learn_timing(runner: &mut Runner<'_>, run: &Run) {
@@ -233,18 +239,22 @@ fn learn_timing(runner: &mut Runner<'_>, run: &Run) {
 
 /// Repeats the warm-up through the relay. If it differs, finds out whether the relay or a cache in
 /// the application is the cause.
-async fn first_sample(runner: &mut Runner<'_>, cast: &Cast<'_>, warm_up: &Run) -> Measured<Run> {
+async fn first_sample(
+    runner: &mut Runner<'_>,
+    operations: &OperationPair<'_>,
+    warm_up: &Run,
+) -> Fallible<Run> {
     let plan = &warm_up.plan;
     let tries_relay = runner.project().serve.is_some() && !runner.calibration.is_relayed;
     runner.calibration.is_relayed |= tries_relay;
-    let mut run = runs::initial(runner, cast, plan).await?;
+    let mut run = runs::initial(runner, operations, plan).await?;
     if tries_relay
         && !are_alike(warm_up, &run)
         && !run.exchanges.is_empty()
         && warm_up.exchanges.is_empty()
     {
         runner.calibration.is_relayed = false;
-        let direct = runs::initial(runner, cast, plan).await?;
+        let direct = runs::initial(runner, operations, plan).await?;
         // With the same statements, the difference is chance.
         let is_chance = direct.outcome.succeeded == run.outcome.succeeded
             && repeatability::skipped_steps(&direct, &run).next().is_none();
@@ -258,7 +268,7 @@ async fn first_sample(runner: &mut Runner<'_>, cast: &Cast<'_>, warm_up: &Run) -
         || has_other_steps && !are_alike(warm_up, &run)
         || repeatability::cached_read(warm_up, &run).is_some();
     if has_state && restart_from_now(runner, warm_up, &run) {
-        run = runs::initial(runner, cast, plan).await?;
+        run = runs::initial(runner, operations, plan).await?;
     }
     Ok(run)
 }
@@ -283,21 +293,22 @@ fn restart_from_now(runner: &mut Runner<'_>, first: &Run, later: &Run) -> bool {
 /// Runs the other order. The first one needs a repeat too, for which the warm-up mostly serves.
 async fn serial_runs(
     runner: &mut Runner<'_>,
-    cast: &Cast<'_>,
+    operations: &OperationPair<'_>,
     first: Run,
     warm_up: &Run,
     must_succeed: bool,
-) -> Measured<Repeated> {
+) -> Fallible<Repeated> {
     let is_warm = are_alike(warm_up, &first)
         && repeatability::have_same_statements(warm_up, &first)
         && warm_up.exchanges.len() == first.exchanges.len();
-    let mut runs = vec![first, runs::initial(runner, cast, &cast.starting_with(Role::B)).await?];
+    let mut runs =
+        vec![first, runs::initial(runner, operations, &operations.starting_with(Role::B)).await?];
     if is_warm {
         runs.push(warm_up.clone());
-    } else if !cast.operation(Role::A).is_request()
+    } else if !operations.get(Role::A).is_request()
         || runs[0].outcome.succeeded != warm_up.outcome.succeeded
     {
-        runs.push(runs::initial(runner, cast, &warm_up.plan).await?);
+        runs.push(runs::initial(runner, operations, &warm_up.plan).await?);
     }
     let succeeds = |run: &Run| run.outcome.succeeded.contains(&run.plan.order[0]);
     let is_wrong = |run: &&Run| {
@@ -312,11 +323,11 @@ async fn serial_runs(
 
 async fn explain_unrepeatable(
     runner: &Runner<'_>,
-    cast: &Cast<'_>,
+    operations: &OperationPair<'_>,
     run: &Run,
     role: Role,
 ) -> Inconclusive {
-    let buyer = cast.buyer(role);
+    let buyer = operations.buyer(role);
     let reason = match runner.project().operations().len() {
         1 => format!(
             "the command failed with BUYER={buyer}, although it ran first on the restored seed data. \
@@ -326,7 +337,7 @@ async fn explain_unrepeatable(
         _ => format!(
             "{} succeeds in one run on the restored seed data, and fails in another. Check that it \
              keeps no state in files or other servers",
-            cast.title(role.slot())
+            operations.title(role.slot())
         ),
     };
     runner.explain(&reason, run, role).await

@@ -19,10 +19,10 @@ use crate::{
             plan::{Fault, FaultKind},
             step::{REJECTION, StepIndex},
         },
-        project::cast::Cast,
+        project::operation_pair::OperationPair,
         run::{actors::Conditions, runner::Runner},
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 /// Where Rails, Laravel and Symfony log.
@@ -33,17 +33,18 @@ const LOG_MAX: u64 = 1 << 20;
 /// Replays the run for each of these steps.
 pub(super) async fn find(
     runner: &mut Runner<'_>,
-    cast: &Cast<'_>,
+    operations: &OperationPair<'_>,
     run: &Run,
     steps: &[StepIndex],
-) -> Measured<SourceLines> {
+) -> Fallible<SourceLines> {
     let mut lines = SourceLines { was_tried: !steps.is_empty(), ..SourceLines::default() };
     for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
         let step = &run.steps[*index];
         let fault = Fault { step: traced.id, kind: FaultKind::Rejection };
         let conditions = Conditions { fault: Some(fault), ..Conditions::default() };
         let sizes = log_sizes();
-        let probe = runner.probe(cast, &run.plan.prefix(traced.pauses_before), &conditions).await?;
+        let probe =
+            runner.probe(operations, &run.plan.prefix(traced.pauses_before), &conditions).await?;
         let logs = probe
             .logs
             .iter()

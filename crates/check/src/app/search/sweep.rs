@@ -9,8 +9,8 @@ use crate::{
     app::{
         model::ids::Role,
         project::{
-            cast::Cast,
             operation::{Action, Operation, SuccessRule},
+            operation_pair::OperationPair,
             recorded_request::RecordedRequest,
             settings::{Project, RecordingSettings},
         },
@@ -27,7 +27,7 @@ use crate::{
         },
     },
     engine::{
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         text::list,
     },
 };
@@ -47,7 +47,7 @@ impl<'a> Check<'a> {
         settings: &RecordingSettings,
         relay: &mut PublicRelay,
         address: SocketAddr,
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         let context = self.context;
         let runner = &mut self.runners[0];
         let tables: Vec<_> =
@@ -78,8 +78,8 @@ impl<'a> Check<'a> {
             .await;
         let replays =
             replays.unwrap_or_else(|| inconclusive(with_failure(OUT_OF_TIME, &selection)))?;
-        for (cast, round, calibration) in plan(context.project, &selection, &replays) {
-            self.add(cast, round, Some(calibration));
+        for (operations, round, calibration) in plan(context.project, &selection, &replays) {
+            self.add(operations, round, Some(calibration));
         }
         let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
         selection.summary.checked = checked.map(|(selected, _)| selected.name.clone()).collect();
@@ -88,7 +88,7 @@ impl<'a> Check<'a> {
     }
 
     /// Restarts the application, and keeps only the pairs that have failed, to search them again.
-    pub(crate) async fn repeat_failed_pairs(&mut self) -> Measured<()> {
+    pub(crate) async fn repeat_failed_pairs(&mut self) -> Fallible<()> {
         self.runners[0].cutoff = None;
         self.runners[0].testbed.gate().set_rewrite(None);
         self.runners[0].testbed.recover().await?;
@@ -97,25 +97,27 @@ impl<'a> Check<'a> {
         for (PairResult { baseline, .. }, calibration) in
             pairs.filter(|(pair, _)| pair.failures().next().is_some())
         {
-            let cast = Cast::pair(
+            let operations = OperationPair::new(
                 self.context.project,
-                Role::OPERATIONS.map(|role| baseline.cast.operation(role)),
+                Role::OPERATIONS.map(|role| baseline.operations.get(role)),
             );
             // The new processes have yet to fill their caches. If they do not start, the findings stay.
             let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
             self.runners[0].calibration = calibration.clone();
-            self.runners[0].run_under(&cast, &cast.starting_with(Role::A), &warm_up).await?;
-            failed.push((cast, calibration.clone()));
+            self.runners[0]
+                .run_under(&operations, &operations.starting_with(Role::A), &warm_up)
+                .await?;
+            failed.push((operations, calibration.clone()));
         }
         self.clear();
         if let Some(recording) = &mut self.result.recording {
-            let operations = || failed.iter().flat_map(|(cast, _)| cast.operations());
+            let operations = || failed.iter().flat_map(|(operations, _)| operations.iter());
             recording
                 .checked
                 .retain(|name| operations().any(|(_, it)| it.name.as_ref() == Some(name)));
         }
-        for (cast, calibration) in failed {
-            self.add(cast, 0, Some(calibration));
+        for (operations, calibration) in failed {
+            self.add(operations, 0, Some(calibration));
         }
         self.runners[0].testbed.gate().forget_idle_statements();
         self.context.restart_clock();
@@ -128,19 +130,21 @@ pub(super) fn plan<'a>(
     project: &'a Project,
     selection: &Selection,
     replays: &[bool],
-) -> Vec<(Cast<'a>, usize, Calibration)> {
-    let cast =
-        |pair: [usize; 2]| Cast::pair(project, pair.map(|index| &project.operations()[index]));
+) -> Vec<(OperationPair<'a>, usize, Calibration)> {
+    let operations = |pair: [usize; 2]| {
+        OperationPair::new(project, pair.map(|index| &project.operations()[index]))
+    };
     let calibration = |index: usize| selection.selected[index].calibration.clone();
     let mut indexes: Vec<usize> = (0..replays.len()).filter(|index| replays[*index]).collect();
     // A `GET` that writes mostly does so in passing.
     indexes.sort_by_key(|index| selection.selected[*index].request.method.is_safe());
-    let mut pairs =
-        Vec::from_iter(indexes.into_iter().map(|index| (cast([index; 2]), 0, calibration(index))));
+    let mut pairs = Vec::from_iter(
+        indexes.into_iter().map(|index| (operations([index; 2]), 0, calibration(index))),
+    );
     let with_partner =
         (0..replays.len()).filter(|index| selection.selected[*index].partner.is_some());
     for (index, partner) in with_partner.zip(replays.len()..).filter(|(index, _)| replays[*index]) {
-        pairs.push((cast([index, partner]), 0, calibration(index)));
+        pairs.push((operations([index, partner]), 0, calibration(index)));
     }
     // Both run in the state before the first of the two.
     for [earlier, later] in
@@ -148,11 +152,11 @@ pub(super) fn plan<'a>(
     {
         for pair in [[later, earlier], [earlier, later]] {
             let calibration = calibration(earlier).with(&calibration(later));
-            pairs.push((cast(pair), SHARED_ROW_ROUND, calibration));
+            pairs.push((operations(pair), SHARED_ROW_ROUND, calibration));
         }
     }
-    for (cast, round, _) in &mut pairs {
-        for request in cast.operations().filter_map(|(_, operation)| operation.recorded()) {
+    for (operations, round, _) in &mut pairs {
+        for request in operations.iter().filter_map(|(_, operation)| operation.recorded()) {
             if request.is_incidental {
                 *round = INCIDENTAL_ROUND;
             } else if request.is_repeat {

@@ -3,7 +3,9 @@
 
 use std::collections::VecDeque;
 
-use crate::app::{project::cast::Cast, run::calibration::Calibration, search::schedules::Phase};
+use crate::app::{
+    project::operation_pair::OperationPair, run::calibration::Calibration, search::schedules::Phase,
+};
 
 /// How many schedules a pair runs in its first turn, and at most in a later one.
 const FIRST_SCHEDULES: usize = 2;
@@ -13,7 +15,7 @@ const ROUNDS_AFTER_FAILURE: usize = 2;
 
 /// A pair whose search has not ended.
 pub(super) struct Turn<'a> {
-    pub cast: Cast<'a>,
+    pub operations: OperationPair<'a>,
     /// Its place among the results, once it has been measured.
     pub pair: Option<usize>,
     /// `None` while it has no valid serial runs.
@@ -39,9 +41,14 @@ pub(super) struct Turns<'a>(VecDeque<Turn<'a>>);
 
 impl<'a> Turns<'a> {
     /// Adds a pair that gets its first turn in this round.
-    pub(super) fn add(&mut self, cast: Cast<'a>, round: usize, calibration: Option<Calibration>) {
+    pub(super) fn add(
+        &mut self,
+        operations: OperationPair<'a>,
+        round: usize,
+        calibration: Option<Calibration>,
+    ) {
         self.0.push_back(Turn {
-            cast,
+            operations,
             pair: None,
             phase: None,
             calibration,

@@ -12,7 +12,7 @@ use crate::{
         testbed::commands::{Commands, Identity, advice_on_exit},
         waits,
     },
-    engine::{flags::seconds, inconclusive::Measured, process_group::Process},
+    engine::{flags::seconds, inconclusive::Fallible, process_group::Process},
 };
 
 /// Starts one instance of the application, and waits until it listens.
@@ -20,7 +20,7 @@ pub(super) async fn start(
     commands: &Commands<'_>,
     serve: &OsStr,
     identity: &Identity,
-) -> Measured<Process> {
+) -> Fallible<Process> {
     let app = commands.spawn_shell(serve, identity)?;
     let deadline = Instant::now() + commands.project.patience;
     while TcpStream::connect(identity.at.app).await.is_err() {

@@ -22,7 +22,7 @@ use crate::{
     },
     engine::{
         flags::seconds,
-        inconclusive::{Inconclusive, Measured, inconclusive},
+        inconclusive::{Fallible, Inconclusive, inconclusive},
         process_group::Process,
         text::list,
     },
@@ -50,7 +50,7 @@ pub(crate) struct Commands<'a> {
 }
 
 impl Commands<'_> {
-    pub(crate) fn spawn(&self, command: &[OsString], identity: &Identity) -> Measured<Process> {
+    pub(crate) fn spawn(&self, command: &[OsString], identity: &Identity) -> Fallible<Process> {
         let mut variables = self.environment.variables(identity.at, identity.buyer);
         variables.extend(identity.token.clone().map(|token| ("TOKEN".to_owned(), token)));
         let gate = self.gate.clone();
@@ -63,12 +63,12 @@ impl Commands<'_> {
         })
     }
 
-    pub(crate) fn spawn_shell(&self, script: &OsStr, identity: &Identity) -> Measured<Process> {
+    pub(crate) fn spawn_shell(&self, script: &OsStr, identity: &Identity) -> Fallible<Process> {
         self.spawn(&["/bin/sh".into(), "-c".into(), script.to_owned()], identity)
     }
 
     /// Runs the setup to its end. Nothing else may run unless it has used the test database.
-    pub(crate) async fn run_setup(&self, at: Addresses) -> Measured<()> {
+    pub(crate) async fn run_setup(&self, at: Addresses) -> Fallible<()> {
         let setup =
             self.spawn_shell(&self.project.setup, &Identity { at, buyer: 1, token: None })?;
         let has_exited = self.await_exit(&setup, waits::SETUP).await;
@@ -177,7 +177,7 @@ pub(crate) fn refusals() -> Option<String> {
 }
 
 /// A free port that no other process of this check has been given.
-pub(crate) fn reserve_port() -> Measured<SocketAddr> {
+pub(crate) fn reserve_port() -> Fallible<SocketAddr> {
     for _ in 0..1_000 {
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, rand::random_range(APP_PORTS)));
         if TcpListener::bind(address).is_ok() && GIVEN.lock().insert(address.port()) {

@@ -12,7 +12,7 @@ use crate::{
         project::settings::Project,
         testbed::{database::external::ExternalServer, files::Files},
     },
-    engine::inconclusive::{Measured, inconclusive},
+    engine::inconclusive::{Fallible, inconclusive},
 };
 
 pub(crate) struct Context<'a> {
@@ -95,7 +95,7 @@ impl<'a> Context<'a> {
 
     /// Ends this attempt at the check. The next one restores from a copy, unless there is a recording,
     /// whose checkpoints need the undo log.
-    pub(crate) fn require_copy<T>(&self, reason: impl Into<String>) -> Measured<T> {
+    pub(crate) fn require_copy<T>(&self, reason: impl Into<String>) -> Fallible<T> {
         let reason = reason.into();
         if self.project.recording.is_some() {
             return inconclusive(format!(

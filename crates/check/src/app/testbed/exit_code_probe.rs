@@ -17,7 +17,7 @@ use crate::{
         },
         waits,
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 const RESPONSE: &[u8] =
@@ -25,7 +25,7 @@ const RESPONSE: &[u8] =
 
 /// Rejects a command that exits with 0 while its database and its application are down. Every
 /// refused purchase would count as a success.
-pub(crate) async fn require_failure(commands: &Commands<'_>, action: &Action) -> Measured<()> {
+pub(crate) async fn require_failure(commands: &Commands<'_>, action: &Action) -> Fallible<()> {
     let store = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
     let app = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
     let closing = store.local_addr()?;

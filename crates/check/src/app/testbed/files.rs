@@ -25,7 +25,7 @@ use self::{folder::Folder, in_place::InPlaceFolder, tree::Listing, workspace::Wo
 
 use crate::{
     app::testbed::isolation,
-    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
 };
 
 /// What each folder held at one time.
@@ -44,7 +44,7 @@ pub(crate) struct Files {
 
 impl Files {
     /// First undoes what a killed check has left in these folders.
-    pub(crate) fn open(names: &[PathBuf]) -> Measured<Self> {
+    pub(crate) fn open(names: &[PathBuf]) -> Fallible<Self> {
         let mut files = Self::default();
         let project = fs::canonicalize(".")?;
         let mut named: Vec<(PathBuf, &PathBuf)> = Vec::new();
@@ -67,29 +67,29 @@ impl Files {
         Ok(files)
     }
 
-    pub(super) fn snapshot(&mut self) -> Measured<FileSnapshot> {
+    pub(super) fn snapshot(&mut self) -> Fallible<FileSnapshot> {
         self.for_each(|_, folder| folder.snapshot()).map(FileSnapshot)
     }
 
     /// Restores `seed`, if there is one. Until [`Self::end_run`], changes count as the commands' own.
-    pub(crate) fn begin_run(&mut self, seed: Option<&FileSnapshot>) -> Measured<()> {
+    pub(crate) fn begin_run(&mut self, seed: Option<&FileSnapshot>) -> Fallible<()> {
         self.for_each(|index, folder| folder.begin_run(seed.and_then(|seed| seed.0.get(index))))
             .map(drop)
     }
 
     /// Begins a run from the originals.
-    pub(super) fn begin_setup(&mut self) -> Measured<()> {
+    pub(super) fn begin_setup(&mut self) -> Fallible<()> {
         self.for_each(|_, folder| folder.begin_run(Some(&folder.original()))).map(drop)
     }
 
-    pub(crate) fn end_run(&mut self) -> Measured<()> {
+    pub(crate) fn end_run(&mut self) -> Fallible<()> {
         self.for_each(|_, folder| folder.end_run()).map(drop)
     }
 
     fn for_each<T>(
         &mut self,
         action: impl Fn(usize, &mut dyn Folder) -> io::Result<T>,
-    ) -> Measured<Vec<T>> {
+    ) -> Fallible<Vec<T>> {
         if let Some(failure) = &self.failure {
             return inconclusive(failure);
         }
@@ -124,7 +124,7 @@ impl Files {
 
     /// Restores the originals. A failure to do so replaces the check's result, and is also printed,
     /// because an interrupted check shows no error.
-    pub(crate) fn close<T>(&mut self, mut result: Measured<T>) -> Measured<T> {
+    pub(crate) fn close<T>(&mut self, mut result: Fallible<T>) -> Fallible<T> {
         if let Err(Inconclusive(reason)) = &result {
             self.explain_mount_errors([reason]);
         }

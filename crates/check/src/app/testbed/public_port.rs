@@ -6,13 +6,13 @@ use tokio::net::TcpListener;
 
 use crate::{
     app::testbed::{commands, isolation},
-    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
 };
 
 /// How many random ports are tried. One that is free inside the isolation may be in use outside.
 const ATTEMPTS: usize = 20;
 
-pub(crate) async fn open(port: Option<u16>) -> Measured<(SocketAddr, Vec<TcpListener>)> {
+pub(crate) async fn open(port: Option<u16>) -> Fallible<(SocketAddr, Vec<TcpListener>)> {
     if let Some(port) = port {
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
         let listeners = isolation::listen_on_both_sides(address).await.map_err(|error| {

@@ -25,7 +25,7 @@ use crate::{
         waits,
     },
     engine::{
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         redis_command::KeyId,
         redis_link::REPLY_TIMEOUT,
     },
@@ -84,7 +84,7 @@ pub(crate) struct RedisSeed {
 }
 
 impl RedisSeed {
-    pub(crate) async fn connect(server: &Embedded) -> Measured<Self> {
+    pub(crate) async fn connect(server: &Embedded) -> Fallible<Self> {
         let config = AsyncConnectionConfig::new()
             .set_connection_timeout(Some(REPLY_TIMEOUT))
             .set_response_timeout(Some(REPLY_TIMEOUT));
@@ -106,7 +106,7 @@ impl RedisSeed {
         })
     }
 
-    pub(crate) async fn dump(&mut self) -> Measured<RedisDump> {
+    pub(crate) async fn dump(&mut self) -> Fallible<RedisDump> {
         let mut dump = Vec::new();
         let mut size = 0;
         for database in self.used_databases().await? {
@@ -132,7 +132,7 @@ impl RedisSeed {
         Ok(dump.into())
     }
 
-    async fn used_databases(&mut self) -> Measured<Vec<u8>> {
+    async fn used_databases(&mut self) -> Fallible<Vec<u8>> {
         let info: InfoDict = cmd("INFO").arg("keyspace").query_async(&mut self.connection).await?;
         Ok((0..DATABASES)
             .filter(|number| info.contains_key(&format!("db{number}").as_str()))
@@ -140,7 +140,7 @@ impl RedisSeed {
     }
 
     /// Brings a dump up to date. A key whose value is unchanged keeps its TTL.
-    pub(super) async fn update(&mut self, dump: &mut RedisDump) -> Measured<()> {
+    pub(super) async fn update(&mut self, dump: &mut RedisDump) -> Fallible<()> {
         let counts = self.read_counts().await?;
         if mem::replace(&mut self.counts, counts) == counts && !dump.0.is_empty() {
             return Ok(());
@@ -159,20 +159,20 @@ impl RedisSeed {
     }
 
     /// Makes these keys the seed, and the present contents.
-    pub(crate) async fn load(&mut self, dump: &RedisDump) -> Measured<()> {
+    pub(crate) async fn load(&mut self, dump: &RedisDump) -> Fallible<()> {
         self.remember(dump);
         Ok(self.restore.exec_async(&mut self.connection).await?)
     }
 
     /// Makes the present keys the seed.
-    pub(crate) async fn save(&mut self) -> Measured<()> {
+    pub(crate) async fn save(&mut self) -> Fallible<()> {
         let dump = self.dump().await?;
         self.remember(&dump);
         self.save_loaded().await
     }
 
     /// Notes that the seed is in place.
-    pub(super) async fn save_loaded(&mut self) -> Measured<()> {
+    pub(super) async fn save_loaded(&mut self) -> Fallible<()> {
         self.seeded_delays = self.count_delayed_jobs().await?;
         self.counts = self.read_counts().await?;
         Ok(())
@@ -188,7 +188,7 @@ impl RedisSeed {
         }
     }
 
-    pub(crate) async fn restore(&mut self) -> Measured<()> {
+    pub(crate) async fn restore(&mut self) -> Fallible<()> {
         if self.read_counts().await? != self.counts {
             self.restore.exec_async(&mut self.connection).await?;
             self.counts = self.read_counts().await?;
@@ -198,7 +198,7 @@ impl RedisSeed {
     }
 
     /// The names of the keys that have expired since the last restore.
-    pub(crate) async fn expired_keys(&mut self) -> Measured<BTreeSet<Vec<u8>>> {
+    pub(crate) async fn expired_keys(&mut self) -> Fallible<BTreeSet<Vec<u8>>> {
         let mut keys = BTreeSet::new();
         for _ in self.counts.1..self.read_counts().await?.1 {
             let Ok(Some(notice)) =
@@ -212,7 +212,7 @@ impl RedisSeed {
     }
 
     /// `None` if the key does not exist, or is of a type that is not compared.
-    pub(crate) async fn read(&mut self, (database, key): &KeyId) -> Measured<Option<Value>> {
+    pub(crate) async fn read(&mut self, (database, key): &KeyId) -> Fallible<Option<Value>> {
         self.select(*database).await?;
         let kind: String = cmd("TYPE").arg(key).query_async(&mut self.connection).await?;
 
@@ -240,7 +240,7 @@ impl RedisSeed {
     }
 
     /// The keys in which more jobs wait for their time than in the seed.
-    pub(crate) async fn delay_queues(&mut self) -> Measured<BTreeSet<String>> {
+    pub(crate) async fn delay_queues(&mut self) -> Fallible<BTreeSet<String>> {
         let counts = self.count_delayed_jobs().await?.into_iter();
         let grown = counts.filter(|(key, count)| {
             *count > self.seeded_delays.get(key).copied().unwrap_or_default()
@@ -249,7 +249,7 @@ impl RedisSeed {
     }
 
     /// Queues keep delayed jobs in a sorted set, scored by their time. Dramatiq has a hash.
-    async fn count_delayed_jobs(&mut self) -> Measured<BTreeMap<String, u64>> {
+    async fn count_delayed_jobs(&mut self) -> Fallible<BTreeMap<String, u64>> {
         let now = clock::unix_now();
         let mut counts = BTreeMap::new();
         for database in self.used_databases().await? {
@@ -278,7 +278,7 @@ impl RedisSeed {
         Ok(counts)
     }
 
-    async fn scan(&mut self, filter: [&str; 2]) -> Measured<Vec<Vec<u8>>> {
+    async fn scan(&mut self, filter: [&str; 2]) -> Fallible<Vec<Vec<u8>>> {
         let mut keys = Vec::new();
         let mut cursor = 0;
         loop {
@@ -297,29 +297,29 @@ impl RedisSeed {
     }
 
     /// How long a key has left, if it exists and has a TTL.
-    pub(crate) async fn ttl(&mut self, (database, key): &KeyId) -> Measured<Option<Duration>> {
+    pub(crate) async fn ttl(&mut self, (database, key): &KeyId) -> Fallible<Option<Duration>> {
         self.select(*database).await?;
         let ttl: i64 = cmd("PTTL").arg(key).query_async(&mut self.connection).await?;
         Ok(u64::try_from(ttl).ok().map(Duration::from_millis))
     }
 
-    pub(crate) async fn delete(&mut self, (database, key): &KeyId) -> Measured<()> {
+    pub(crate) async fn delete(&mut self, (database, key): &KeyId) -> Fallible<()> {
         self.select(*database).await?;
         Ok(cmd("DEL").arg(key).exec_async(&mut self.connection).await?)
     }
 
-    async fn select(&mut self, database: u8) -> Measured<()> {
+    async fn select(&mut self, database: u8) -> Fallible<()> {
         Ok(cmd("SELECT").arg(database.min(DATABASES - 1)).exec_async(&mut self.connection).await?)
     }
 
-    async fn read_counts(&mut self) -> Measured<(u64, u64)> {
+    async fn read_counts(&mut self) -> Fallible<(u64, u64)> {
         let info: InfoDict = cmd("INFO").query_async(&mut self.connection).await?;
         let count = |name| info.get(name).unwrap_or_default();
         Ok((count("rdb_changes_since_last_save"), count("expired_keys")))
     }
 
     /// Whether the server reports that this client is blocked, as in `BLPOP`.
-    pub(crate) async fn is_waiting(&mut self, client: SocketAddr) -> Measured<bool> {
+    pub(crate) async fn is_waiting(&mut self, client: SocketAddr) -> Fallible<bool> {
         let clients: String = cmd("CLIENT").arg("LIST").query_async(&mut self.connection).await?;
         let address = format!(" addr={client} ");
         let mut fields =

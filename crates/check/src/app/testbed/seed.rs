@@ -20,7 +20,7 @@ use crate::{
             redis_seed::RedisDump,
         },
     },
-    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
 };
 
 const DATABASE: &str = "database";
@@ -47,7 +47,7 @@ impl Seed {
         server: Server,
         redis: &RedisDump,
         cache: Option<&SeedCache>,
-    ) -> Measured<Self> {
+    ) -> Fallible<Self> {
         let mut builder = tempfile::Builder::new();
         builder.prefix("locklab-");
         // A cache that cannot be written only makes the next check slower.
@@ -72,7 +72,7 @@ impl Seed {
         self.folder.join(DATABASE)
     }
 
-    pub(crate) fn redis(&self) -> Measured<RedisDump> {
+    pub(crate) fn redis(&self) -> Fallible<RedisDump> {
         Ok(serde_json::from_reader(BufReader::new(File::open(self.folder.join(REDIS))?))?)
     }
 
@@ -91,7 +91,7 @@ impl Seed {
 impl SeedCache {
     /// `None` if the project has no `setup-inputs`, or the user has no cache. A seed also lacks the
     /// user's server, the folders of `files`, and the address of a recording, which a setup may store.
-    pub(crate) fn of(project: &Project) -> Measured<Option<Self>> {
+    pub(crate) fn of(project: &Project) -> Fallible<Option<Self>> {
         let cache = environment::cache_folder().filter(|_| {
             !project.setup_inputs.is_empty()
                 && project.db_server.is_none()
@@ -155,7 +155,7 @@ impl SeedCache {
 }
 
 /// The files that match, and those in the folders that do.
-fn files(pattern: &glob::Pattern) -> Measured<Vec<PathBuf>> {
+fn files(pattern: &glob::Pattern) -> Fallible<Vec<PathBuf>> {
     let mut files = Vec::new();
     for path in glob::glob(pattern.as_str())? {
         let path = path?;

@@ -5,12 +5,12 @@ use crate::{
         project::recorded_request::CheckpointId,
         testbed::{checkpoints::Checkpoint, database::undo_rows::RowDelta, servers::Testbed},
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 impl Testbed<'_> {
     /// Makes the present state the seed, during a recording.
-    pub(crate) async fn advance(&mut self, reads_files: bool) -> Measured<()> {
+    pub(crate) async fn advance(&mut self, reads_files: bool) -> Fallible<()> {
         let present = &mut self.checkpoints.present;
         present.rows.resize_with(self.stores.len(), RowDelta::default);
         for (store, rows) in self.stores.iter_mut().zip(&mut present.rows) {
@@ -26,7 +26,7 @@ impl Testbed<'_> {
     }
 
     /// Keeps the last state of a recording, from which the others can be reached.
-    pub(crate) async fn end_recording(&mut self) -> Measured<()> {
+    pub(crate) async fn end_recording(&mut self) -> Fallible<()> {
         self.gate().end_run();
         self.advance(true).await?;
         self.checkpoints.current = Some(self.checkpoints.keep(None));
@@ -38,7 +38,7 @@ impl Testbed<'_> {
         &mut self,
         target: CheckpointId,
         is_ignored: &dyn Fn(&str) -> bool,
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         let Some(current) = self.checkpoints.current.filter(|current| *current != target) else {
             return Ok(());
         };

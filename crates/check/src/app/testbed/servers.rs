@@ -46,7 +46,7 @@ use crate::{
         waits,
     },
     engine::{
-        inconclusive::{Inconclusive, Measured, inconclusive},
+        inconclusive::{Fallible, Inconclusive, inconclusive},
         process_group::Process,
     },
 };
@@ -88,7 +88,7 @@ pub(crate) struct Testbed<'a> {
 
 impl<'a> Testbed<'a> {
     /// Starts the servers from `seed`, or else runs the setup. Then it starts the user's processes.
-    pub(crate) async fn start(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Measured<Self> {
+    pub(crate) async fn start(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Fallible<Self> {
         let project = context.project;
         let cache = if seed.is_some() { None } else { SeedCache::of(project)? };
         let seed = seed.or_else(|| cache.as_ref()?.find().map(Rc::new));
@@ -110,7 +110,7 @@ impl<'a> Testbed<'a> {
         Ok(testbed)
     }
 
-    async fn start_servers(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Measured<Self> {
+    async fn start_servers(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Fallible<Self> {
         let project = context.project;
         let mut environment = Environment::new(project.db);
         environment.public_address = context.public_address;
@@ -196,7 +196,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Replaces its database on the user's server with an empty one.
-    async fn use_new_database(&mut self) -> Measured<()> {
+    async fn use_new_database(&mut self) -> Fallible<()> {
         let Some(server) = &self.context.external else { return Ok(()) };
         self.stores.clear();
         // The setup may create its own databases again. Those of other jobs are still in use.
@@ -215,7 +215,7 @@ impl<'a> Testbed<'a> {
         }
     }
 
-    async fn run_setup(&self) -> Measured<()> {
+    async fn run_setup(&self) -> Fallible<()> {
         self.context.files.borrow_mut().begin_setup()?;
         match self.setup_addresses {
             Some(at) => self.commands.run_setup(at).await,
@@ -224,7 +224,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Starts the proxies of a slot, or of the setup.
-    async fn listen(&mut self, slot: Option<Slot>) -> Measured<Addresses> {
+    async fn listen(&mut self, slot: Option<Slot>) -> Fallible<Addresses> {
         let Commands { project, gate, .. } = &self.commands;
         let mut start =
             async |protocol| proxy::start(&mut self.proxies, protocol, gate, slot).await;
@@ -238,7 +238,7 @@ impl<'a> Testbed<'a> {
         })
     }
 
-    async fn save_seed(&mut self, cache: Option<&SeedCache>) -> Measured<()> {
+    async fn save_seed(&mut self, cache: Option<&SeedCache>) -> Fallible<()> {
         let Some(server) = self.server.take() else { return Ok(()) };
         let dump = match &mut self.redis {
             Some(redis) => redis.dump().await?,
@@ -248,7 +248,7 @@ impl<'a> Testbed<'a> {
         self.restart_server().await
     }
 
-    async fn restart_server(&mut self) -> Measured<()> {
+    async fn restart_server(&mut self) -> Fallible<()> {
         // The user's server cannot be copied, so the setup runs again.
         let Some(seed) = self.seed.clone() else {
             self.use_new_database().await?;
@@ -280,7 +280,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Starts the user's processes, and makes what the servers then contain the seed.
-    async fn open(&mut self) -> Measured<()> {
+    async fn open(&mut self) -> Fallible<()> {
         let Some(address) = self.gate().borrow().database else { return Ok(()) };
         let login = &self.commands.environment.login;
         self.stores = Store::open_all(login, address, self.commands.project.db).await?;
@@ -315,7 +315,7 @@ impl<'a> Testbed<'a> {
         }
     }
 
-    async fn describe(&mut self) -> Measured<()> {
+    async fn describe(&mut self) -> Fallible<()> {
         let mut catalog = Catalog { is_mutable: !self.has_undo_log, ..Catalog::default() };
         for store in &mut self.stores {
             store.describe(&mut catalog).await?;
@@ -330,7 +330,7 @@ impl<'a> Testbed<'a> {
 
     /// Starts those that do not run. The workers come first, so that an application's own consumer
     /// is recognized before it takes a job.
-    async fn start_processes(&mut self) -> Measured<()> {
+    async fn start_processes(&mut self) -> Fallible<()> {
         let project = self.commands.project;
         if let Some(worker) =
             project.worker.as_ref().filter(|_| self.processes[Slot::Worker2].is_none())
@@ -373,7 +373,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Kills the processes of these slots, and waits until their locks are released.
-    pub(crate) async fn stop(&mut self, slots: &[Slot]) -> Measured<()> {
+    pub(crate) async fn stop(&mut self, slots: &[Slot]) -> Fallible<()> {
         let processes = slots.iter().filter_map(|slot| self.processes[*slot].take());
         join_all(processes.map(Process::end)).await;
         self.gate().record_stop(slots);
@@ -381,12 +381,12 @@ impl<'a> Testbed<'a> {
     }
 
     /// The next reset starts them again.
-    pub(crate) async fn stop_all(&mut self) -> Measured<()> {
+    pub(crate) async fn stop_all(&mut self) -> Fallible<()> {
         self.stop(&Slot::ALL).await
     }
 
     /// Clears what a run that failed halfway has left, so that another pair can be checked.
-    pub(crate) async fn recover(&mut self) -> Measured<()> {
+    pub(crate) async fn recover(&mut self) -> Fallible<()> {
         self.gate().end_run();
         self.stop_all().await?;
         self.gate().recover();
@@ -397,7 +397,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Until the next run, a change in the folders of `files` may be another program's.
-    pub(crate) fn end_file_writes(&self) -> Measured<()> {
+    pub(crate) fn end_file_writes(&self) -> Fallible<()> {
         /// Enough for an error and its stack trace.
         const TAIL: usize = 16 << 10;
         let mut files = self.context.files.borrow_mut();
@@ -412,7 +412,7 @@ impl<'a> Testbed<'a> {
         &mut self,
         is_ignored: &dyn Fn(&str) -> bool,
         restarts: bool,
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         let is_used = mem::replace(&mut self.is_used, true);
         if is_used && (restarts || !self.has_undo_log) {
             self.stop_all().await?;
@@ -438,7 +438,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// How the committed rows differ from the seed.
-    pub(crate) async fn changes(&mut self) -> Measured<Vec<Change>> {
+    pub(crate) async fn changes(&mut self) -> Fallible<Vec<Change>> {
         let mut changes = Vec::new();
         for store in &mut self.stores {
             changes.extend(store.changes().await?);
@@ -447,7 +447,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Makes the next run continue each sequence apart from the others.
-    pub(crate) async fn spread_sequences(&mut self) -> Measured<()> {
+    pub(crate) async fn spread_sequences(&mut self) -> Fallible<()> {
         self.sequence_targets.clear();
         for store in &mut self.stores {
             self.sequence_targets.push(store.sequence_targets(self.shares_new_table).await?);
@@ -460,7 +460,7 @@ impl<'a> Testbed<'a> {
     /// A table that the application creates on first use would have the same ids in every run, and
     /// they would be compared as constants. So its sequence continues like any other. That of a
     /// migration does not: only one actor fills such a table, and may rely on its ids.
-    pub(crate) async fn follow_new_tables(&mut self, index: StepIndex) -> Measured<()> {
+    pub(crate) async fn follow_new_tables(&mut self, index: StepIndex) -> Fallible<()> {
         if self.has_undo_log {
             return Ok(());
         }
@@ -482,7 +482,7 @@ impl<'a> Testbed<'a> {
 
     /// Waits until the database has released the locks of the clients that have exited. Those of
     /// `slots` that have no process must have closed every connection.
-    pub(crate) async fn await_disconnects(&mut self, slots: &[Slot]) -> Measured<()> {
+    pub(crate) async fn await_disconnects(&mut self, slots: &[Slot]) -> Fallible<()> {
         let deadline = Instant::now() + waits::DISCONNECT;
         let mut changes = self.gate().subscribe();
         let closed = changes.wait_for(|it| {
@@ -506,7 +506,7 @@ impl<'a> Testbed<'a> {
     }
 
     /// Whether its server reports that a session waits for a lock.
-    pub(crate) async fn is_waiting(&mut self, session: Option<SessionId>) -> Measured<bool> {
+    pub(crate) async fn is_waiting(&mut self, session: Option<SessionId>) -> Fallible<bool> {
         match (session, &mut self.redis) {
             (Some(SessionId::Sql(id)), _) => self.stores[0].is_waiting(id).await,
             (Some(SessionId::Redis(address)), Some(redis)) => redis.is_waiting(address).await,

@@ -14,7 +14,7 @@ use crate::{
         testbed::commands::{Commands, Identity, advice_on_exit},
         waits,
     },
-    engine::{flags::seconds, inconclusive::Measured, process_group::Process},
+    engine::{flags::seconds, inconclusive::Fallible, process_group::Process},
 };
 
 /// Starts a worker for each identity, and waits until all are idle.
@@ -22,9 +22,9 @@ pub(super) async fn start(
     commands: &Commands<'_>,
     worker: &OsStr,
     identities: &[Identity],
-) -> Measured<Vec<Process>> {
+) -> Fallible<Vec<Process>> {
     let spawn = |identity| commands.spawn_shell(worker, identity);
-    let workers = identities.iter().map(spawn).collect::<Measured<Vec<_>>>()?;
+    let workers = identities.iter().map(spawn).collect::<Fallible<Vec<_>>>()?;
     let is_known = !commands.gate.borrow().polls.labels.is_empty();
     let deadline = Instant::now() + commands.project.patience;
     let mut statements = 0;

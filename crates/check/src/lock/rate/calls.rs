@@ -14,7 +14,7 @@ use tokio::{
 
 use crate::{
     engine::{
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         redis_command,
     },
     lock::{
@@ -68,7 +68,7 @@ impl Call {
     }
 
     /// Waits until it is admitted, exits or sleeps, or `is_ready`.
-    async fn settle(&self, is_ready: impl Fn(&History) -> bool) -> Measured<()> {
+    async fn settle(&self, is_ready: impl Fn(&History) -> bool) -> Fallible<()> {
         let worker = &self.worker;
         let deadline = Instant::now() + worker.timeout;
         let mut asleep = Duration::ZERO;
@@ -87,7 +87,7 @@ impl Call {
     }
 
     /// Lets up to `count` commands through. Stops early if the worker has no more to send.
-    pub async fn advance(&self, count: usize, stops_if_admitted: bool) -> Measured<()> {
+    pub async fn advance(&self, count: usize, stops_if_admitted: bool) -> Fallible<()> {
         let worker = &self.worker;
         let mut executed = 0;
         while executed < count.min(COMMANDS_MAX) {
@@ -138,14 +138,14 @@ pub(super) struct Calls<'a> {
 
 impl Calls<'_> {
     /// Starts a call that runs freely.
-    pub async fn start(&mut self) -> Measured<Rc<Call>> {
+    pub async fn start(&mut self) -> Fallible<Rc<Call>> {
         let worker = self.case.worker(Fault::None).await?;
         Ok(self.add(worker))
     }
 
     /// Starts calls, and holds each before its first command. They are in the order of their clock
     /// readings.
-    pub async fn line_up(&mut self, count: usize) -> Measured<Vec<Rc<Call>>> {
+    pub async fn line_up(&mut self, count: usize) -> Fallible<Vec<Rc<Call>>> {
         let mut calls = Vec::new();
         for _ in 0..count {
             let worker = self.case.scheduled_worker(Fault::None).await?;
@@ -170,12 +170,12 @@ impl Calls<'_> {
     }
 
     /// Lets a call send up to `count` commands.
-    pub async fn advance(&self, call: &Call, count: usize) -> Measured<()> {
+    pub async fn advance(&self, call: &Call, count: usize) -> Fallible<()> {
         call.advance(count, self.case.profile.release.is_empty()).await
     }
 
     /// Lets these calls send all their commands, one call after the other.
-    pub async fn run_in_order(&self, calls: &[Rc<Call>]) -> Measured<()> {
+    pub async fn run_in_order(&self, calls: &[Rc<Call>]) -> Fallible<()> {
         let profile = self.case.profile;
         let is_script = |step: &Step| redis_command::is_script(&step.name);
         // After a lone script, the next call need not wait for this one's HTTP client or exit.
@@ -188,7 +188,7 @@ impl Calls<'_> {
     }
 
     /// Lets these calls run freely, until each has exited or waits.
-    pub async fn finish(&self, calls: &[Rc<Call>]) -> Measured<()> {
+    pub async fn finish(&self, calls: &[Rc<Call>]) -> Fallible<()> {
         for call in calls.iter().filter(|call| call.worker.get(|it| it.is_scheduled)) {
             call.released.set(call.released.get().or(Some(Instant::now())));
             call.worker.history.send_modify(History::unschedule);
@@ -201,7 +201,7 @@ impl Calls<'_> {
     }
 
     /// Runs `count` calls in quick succession, but not before `at`.
-    pub async fn burst(&mut self, count: usize, at: Instant) -> Measured<Vec<Rc<Call>>> {
+    pub async fn burst(&mut self, count: usize, at: Instant) -> Fallible<Vec<Rc<Call>>> {
         let calls = self.line_up(count).await?;
         time::sleep_until(at).await;
         self.run_in_order(&calls).await?;
@@ -244,7 +244,7 @@ impl Calls<'_> {
     ///
     /// # Errors
     /// A call was decided because its client gave up on a command that was held.
-    pub fn decisions(&self) -> Measured<Vec<Decision>> {
+    pub fn decisions(&self) -> Fallible<Vec<Decision>> {
         let uses_client_clock = self.uses_client_clock();
         let decision = |call: &Rc<Call>| {
             let history = call.worker.get(History::clone);

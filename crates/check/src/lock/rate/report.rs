@@ -7,7 +7,7 @@ use tokio::time::{Duration, Instant};
 
 use super::schedules::{Mistake, Observation, PAUSES_MAX, RateTrial, Schedule};
 use crate::{
-    engine::{flags::seconds, inconclusive::Measured},
+    engine::{flags::seconds, inconclusive::Fallible},
     lock::{
         evidence,
         quota::Rate,
@@ -35,7 +35,7 @@ const NOT_CHECKED: &str = "calls that share a process, several keys or costs per
 
 #[derive(Default)]
 pub(super) struct Results {
-    pub runs: Vec<(Schedule, Measured<Observation>)>,
+    pub runs: Vec<(Schedule, Fallible<Observation>)>,
     /// The replay of each trial's first mistake.
     pub findings: BTreeMap<RateTrial, Mistake>,
     /// The trials whose mistakes were replayed, with or without success.

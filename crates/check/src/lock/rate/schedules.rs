@@ -8,7 +8,7 @@ use super::calls::{Call, Calls, Limiter, unix};
 use crate::{
     engine::{
         flags::seconds,
-        inconclusive::{Measured, inconclusive},
+        inconclusive::{Fallible, inconclusive},
         redis_command::KeyId,
     },
     lock::{
@@ -154,7 +154,7 @@ impl Schedule {
         context: &Context<'_>,
         limiter: &Limiter,
         is_repeated: bool,
-    ) -> Measured<Observation> {
+    ) -> Fallible<Observation> {
         let mut run = Run::start(context, limiter, is_repeated).await?;
         let observed = run.run_schedule(self).await?;
         let observed = run.check_over_admission(self, observed).await?;
@@ -186,7 +186,7 @@ impl<'a> Run<'a> {
         context: &'a Context<'a>,
         limiter: &'a Limiter,
         is_repeated: bool,
-    ) -> Measured<Self> {
+    ) -> Fallible<Self> {
         let mut case = Case::start(context, false).await?;
         case.yield_cpu();
         let calls = Calls { case, all: Vec::new() };
@@ -210,7 +210,7 @@ impl<'a> Run<'a> {
         self.calls.case.profile.cost * count.div_ceil(parallelism::cores()) as u32
     }
 
-    async fn run_schedule(&mut self, schedule: Schedule) -> Measured<Observation> {
+    async fn run_schedule(&mut self, schedule: Schedule) -> Fallible<Observation> {
         let limit = self.limit();
         match schedule {
             Schedule::Burst => {
@@ -258,7 +258,7 @@ impl<'a> Run<'a> {
         point: Option<Point>,
         count: usize,
         is_alone: bool,
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         let _turn = self.limiter.turn.lock().await;
         let is_after_call = point.is_some_and(|it| !it.is_first);
         let count = count + usize::from(is_after_call);
@@ -284,7 +284,7 @@ impl<'a> Run<'a> {
         self.calls.finish(&all).await
     }
 
-    async fn simultaneous(&mut self) -> Measured<()> {
+    async fn simultaneous(&mut self) -> Fallible<()> {
         let _turn = self.limiter.turn.lock().await;
         let count = 2 * self.limit() + 2;
         if self.is_repeated {
@@ -300,7 +300,7 @@ impl<'a> Run<'a> {
     }
 
     /// Begins a window with one call, so that it ends at the same time whether or not it is aligned.
-    async fn edge(&mut self) -> Measured<Observation> {
+    async fn edge(&mut self) -> Fallible<Observation> {
         let _turn = self.limiter.turn.lock().await;
         avoid_window_boundary(self.rate.window, self.rate.window).await;
         let aligned = Instant::now();
@@ -322,7 +322,7 @@ impl<'a> Run<'a> {
 
     /// A call that renews a key in its last millisecond begins a new window, and must not keep the
     /// count of the old one.
-    async fn last_millisecond(&mut self, number: usize) -> Measured<Observation> {
+    async fn last_millisecond(&mut self, number: usize) -> Fallible<Observation> {
         let Some(ending) = self.end_key(number, true).await? else {
             return Ok(Observation::default());
         };
@@ -368,7 +368,7 @@ impl<'a> Run<'a> {
 
     /// Makes one call, and keeps one of its keys from expiring. When that is due, sends a burst: in
     /// the key's last millisecond if `is_last`, and otherwise with much of its TTL left.
-    async fn end_key(&mut self, number: usize, is_last: bool) -> Measured<Option<Ending>> {
+    async fn end_key(&mut self, number: usize, is_last: bool) -> Fallible<Option<Ending>> {
         let first = self.calls.line_up(1).await?;
         self.calls.run_in_order(&first).await?;
         let shared = Arc::clone(&self.calls.case.keyspace);
@@ -427,7 +427,7 @@ impl<'a> Run<'a> {
     }
 
     /// For what a correct limiter may cause in every run.
-    fn retry_or_note(&self, gap: &str) -> Measured<()> {
+    fn retry_or_note(&self, gap: &str) -> Fallible<()> {
         if !self.is_repeated {
             return inconclusive(gap);
         }
@@ -435,7 +435,7 @@ impl<'a> Run<'a> {
         Ok(())
     }
 
-    async fn overload(&mut self) -> Measured<Observation> {
+    async fn overload(&mut self) -> Fallible<Observation> {
         for _ in 0..self.limit() {
             self.calls.start().await?;
         }
@@ -468,7 +468,7 @@ impl<'a> Run<'a> {
     }
 
     /// The limiter's state, without the times that only a log counts.
-    async fn counts(&self) -> Measured<Vec<String>> {
+    async fn counts(&self) -> Fallible<Vec<String>> {
         let count = |key: Key| {
             if ["zset", "list", "stream"].contains(&key.kind.as_str()) {
                 return key.digest;
@@ -480,7 +480,7 @@ impl<'a> Run<'a> {
         Ok(self.keys().await?.into_iter().map(count).collect())
     }
 
-    async fn outage(&mut self) -> Measured<Observation> {
+    async fn outage(&mut self) -> Fallible<Observation> {
         let worker = self.calls.case.worker(Fault::Down).await?;
         if !worker.within(OUTAGE, |it| it.called_read.is_some() || it.exited.is_some()).await? {
             self.note_gap(format!(
@@ -497,7 +497,7 @@ impl<'a> Run<'a> {
     }
 
     /// Runs a call up to a point. Also returns the start of a sentence on it.
-    async fn pause_at(&mut self, point: Point) -> Measured<(Rc<Call>, String)> {
+    async fn pause_at(&mut self, point: Point) -> Fallible<(Rc<Call>, String)> {
         let calls = self.calls.line_up(1 + usize::from(!point.is_first)).await?;
         let (before, paused) = calls.split_at(calls.len() - 1);
         self.calls.run_in_order(before).await?;
@@ -512,7 +512,7 @@ impl<'a> Run<'a> {
 
     /// Uses up the limit, then sends calls below the rate until one is admitted. `grace` is a time
     /// for which the limiter may be blocked in any case.
-    async fn recover(&mut self, cause: &str, grace: Duration) -> Measured<Observation> {
+    async fn recover(&mut self, cause: &str, grace: Duration) -> Fallible<Observation> {
         let mut is_used_up = false;
         for _ in 0..3 {
             let _turn = self.limiter.turn.lock().await;
@@ -563,7 +563,7 @@ impl<'a> Run<'a> {
         }
     }
 
-    async fn recovery_fix(&self, rejected: &History, is_undisturbed: bool) -> Measured<String> {
+    async fn recovery_fix(&self, rejected: &History, is_undisturbed: bool) -> Fallible<String> {
         let keys = self.keys().await?;
         let ttl = keys.iter().filter_map(|key| key.ttl).max();
         let has_time = keys.iter().any(|key| timestamps::may_contain(&key.content));
@@ -602,7 +602,7 @@ impl<'a> Run<'a> {
         Observation { mistake: Some(mistake), ..Observation::default() }
     }
 
-    async fn keys(&self) -> Measured<Vec<Key>> {
+    async fn keys(&self) -> Fallible<Vec<Key>> {
         let mut keyspace = self.calls.case.keyspace.lock().await;
         keyspace.observe(Instant::now()).await?;
         Ok(keyspace.keys.values().cloned().collect())
@@ -625,7 +625,7 @@ impl<'a> Run<'a> {
         &self,
         schedule: Schedule,
         mut observed: Observation,
-    ) -> Measured<Observation> {
+    ) -> Fallible<Observation> {
         let executed = |it: &History| it.steps.iter().filter(|it| it.was_executed()).count();
         let workers = self.calls.case.histories();
         let admitted = workers.iter().filter(|it| it.called_read.is_some());
@@ -707,7 +707,7 @@ impl<'a> Run<'a> {
             .any(|call| call.worker.get(|it| it.exited.or(it.called_read).is_none()))
     }
 
-    async fn timestamp_members(&self) -> Measured<Option<&'static str>> {
+    async fn timestamp_members(&self) -> Fallible<Option<&'static str>> {
         let is_time = |key: &Key| {
             let member = key.content.split(' ').next().unwrap_or_default();
             let is_millis = member.len() <= "1925089445.000".len() && member.parse::<f64>().is_ok();
@@ -724,7 +724,7 @@ impl<'a> Run<'a> {
         schedule: Schedule,
         burst: &Burst,
         workers: Vec<History>,
-    ) -> Measured<Mistake> {
+    ) -> Fallible<Mistake> {
         let profile = self.calls.case.profile;
         let releases = profile.release.iter().any(Step::mutates);
         let (cause, fix) = match schedule {

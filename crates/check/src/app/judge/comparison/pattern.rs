@@ -11,7 +11,7 @@ use serde_json::Value;
 
 use crate::app::{
     judge::comparison::{
-        padding::Padding,
+        optional_columns::OptionalColumns,
         record::{Effect, Record, Source, text},
         record_diff::{Cell, RecordDiff},
         shape::{Learner, Matcher, Shape},
@@ -48,7 +48,7 @@ pub(crate) struct Pattern {
     /// The most specific ones come first, so that they bind the variables.
     items: Vec<Item>,
     variables: Variables,
-    padding: Padding,
+    optional_columns: OptionalColumns,
 }
 
 /// A cell in which a wrong value would not be noticed.
@@ -98,8 +98,9 @@ impl Pattern {
         // Only in the order of their runs do the ids of a sequence grow.
         let mut samples = samples.to_vec();
         samples.sort_by(|one, other| one.clock.start.total_cmp(&other.clock.start));
-        let padding = Padding::learn(samples.iter().map(|sample| sample.records));
-        let padded: Vec<_> = samples.iter().map(|sample| padding.apply(sample.records)).collect();
+        let optional_columns = OptionalColumns::learn(samples.iter().map(|sample| sample.records));
+        let padded: Vec<_> =
+            samples.iter().map(|sample| optional_columns.apply(sample.records)).collect();
         let mut runs: Vec<_> = padded.iter().map(|records| groups(records.iter())).collect();
         let sizes = |run: &BTreeMap<Group<'_>, Vec<&Record>>| {
             run.values().map(Vec::len).collect::<Vec<_>>()
@@ -120,7 +121,7 @@ impl Pattern {
         }
         variables.find_identifiers();
         items.sort_by_key(|item| (item.sample.source, item.shape.variety()));
-        Some(Self { items, variables, padding })
+        Some(Self { items, variables, optional_columns })
     }
 
     /// Whether a one-to-one renaming makes the rows and calls equal, and perhaps the replies.
@@ -138,7 +139,7 @@ impl Pattern {
     fn assign(&self, run: Sample<'_>, with_replies: bool, renames: bool) -> Option<bool> {
         let is_compared = |record: &&Record| with_replies || record.source != Source::Reply;
         let items: Vec<&Item> = self.items.iter().filter(|it| is_compared(&&it.sample)).collect();
-        let records = self.padding.apply(run.records);
+        let records = self.optional_columns.apply(run.records);
         let Some(candidates) = candidates(&items, records.iter().filter(is_compared)) else {
             return Some(false);
         };

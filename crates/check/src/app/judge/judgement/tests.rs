@@ -19,7 +19,10 @@ use crate::app::{
         plan::{Experiment, FaultKind, Plan},
         verdict::Verdict,
     },
-    project::{cast::Cast, cli_flags::CheckAppArgs, ignored_data::Ignored, settings::Project},
+    project::{
+        cli_flags::CheckAppArgs, ignored_data::Ignored, operation_pair::OperationPair,
+        settings::Project,
+    },
 };
 
 fn record(source: Source, name: &str, value: &str) -> Record {
@@ -49,14 +52,15 @@ fn baseline_of(serial: impl Fn(&[Role]) -> Outcome) -> Baseline<'static> {
     let command = <CheckAppArgs as clap::Args>::augment_args(clap::Command::new("check-app"));
     let matches = command.get_matches_from(["check-app", "--setup", "true", "--", "true"]);
     let args = clap::FromArgMatches::from_arg_matches(&matches).unwrap();
-    let cast = Cast::named(Box::leak(Box::new(Project::load(&args).unwrap())), None, false);
+    let operations =
+        OperationPair::named(Box::leak(Box::new(Project::load(&args).unwrap())), None, false);
     let orders = [&[Role::A, Role::B][..], &[Role::B, Role::A], &[Role::A], &[Role::B]];
     let runs = orders.map(|order| run_of(order, serial(order)));
     let mut references = References::default();
     for run in &runs {
         references.add(&run.plan, &run.outcome);
     }
-    Baseline { references, ..Baseline::new(cast, &Ignored::default(), runs.to_vec(), false) }
+    Baseline { references, ..Baseline::new(operations, &Ignored::default(), runs.to_vec(), false) }
 }
 
 fn harms_of(baseline: &Baseline<'_>, outcome: &Outcome, experiment: Experiment) -> Vec<Harm> {

@@ -15,12 +15,12 @@ use crate::{
         },
         waits,
     },
-    engine::{inconclusive::Measured, scheduler::State},
+    engine::{inconclusive::Fallible, scheduler::State},
 };
 
 impl Actors<'_, '_> {
     /// `Waiting` if it is idle, or waits for a lock.
-    pub(super) async fn worker_state(&mut self, slot: Slot) -> Measured<State<Label>> {
+    pub(super) async fn worker_state(&mut self, slot: Slot) -> Fallible<State<Label>> {
         let mut since = Instant::now();
         let mut sleep = Duration::ZERO;
 

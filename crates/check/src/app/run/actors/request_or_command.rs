@@ -15,7 +15,7 @@ use crate::{
         testbed::commands::{Commands, Identity},
     },
     engine::{
-        inconclusive::{Inconclusive, Measured},
+        inconclusive::{Fallible, Inconclusive},
         process_group::Process,
     },
 };
@@ -34,7 +34,7 @@ impl Execution {
         identity: &Identity,
         slot: Slot,
         app: SocketAddr,
-    ) -> Measured<Self> {
+    ) -> Fallible<Self> {
         let request = match action {
             Action::Program(words) => return commands.spawn(words, identity).map(Self::Command),
             Action::Script(script) => {

@@ -17,7 +17,7 @@ use crate::{
     },
     engine::{
         flags::seconds,
-        inconclusive::{Inconclusive, Measured, inconclusive},
+        inconclusive::{Fallible, Inconclusive, inconclusive},
         text::shorten,
     },
 };
@@ -33,7 +33,7 @@ pub(super) enum Connection {
 }
 
 impl Connection {
-    pub(super) async fn open(url: &str, dialect: Dialect) -> Measured<Self> {
+    pub(super) async fn open(url: &str, dialect: Dialect) -> Fallible<Self> {
         let login = time::timeout(waits::DATABASE_LOGIN, Self::log_in(url, dialect)).await;
         login.unwrap_or_else(|_| {
             inconclusive(format!(
@@ -43,7 +43,7 @@ impl Connection {
         })
     }
 
-    async fn log_in(url: &str, dialect: Dialect) -> Measured<Self> {
+    async fn log_in(url: &str, dialect: Dialect) -> Fallible<Self> {
         Ok(match dialect {
             Dialect::Postgres => {
                 let options = url.parse::<PgConnectOptions>()?.ssl_mode(PgSslMode::Disable);
@@ -60,7 +60,7 @@ impl Connection {
     }
 
     /// Runs one or more statements.
-    pub(super) async fn query(&mut self, sql: &str) -> Measured<Vec<Row>> {
+    pub(super) async fn query(&mut self, sql: &str) -> Fallible<Vec<Row>> {
         let sql = sqlx::raw_sql(AssertSqlSafe(sql.to_owned()));
         let rows = match self {
             Self::Postgres(connection) => {
@@ -88,7 +88,7 @@ impl Connection {
     }
 
     /// Like [`Self::query`], for `N` columns. NULL becomes the empty text.
-    pub(super) async fn texts<const N: usize>(&mut self, sql: &str) -> Measured<Vec<[String; N]>> {
+    pub(super) async fn texts<const N: usize>(&mut self, sql: &str) -> Fallible<Vec<[String; N]>> {
         let texts = |row: Row| {
             let texts: Vec<String> =
                 row.into_iter().take(N).map(Option::unwrap_or_default).collect();

@@ -9,7 +9,7 @@ use crate::{
         model::table::{Row, Table},
         testbed::database::{connection::Connection, sequences::Positions, undo_rows::LogEntry},
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 /// How many statements or log entries are sent at once.
@@ -52,10 +52,10 @@ pub(super) trait Database {
     fn log(&self) -> String;
 
     /// Creates the undo log, in which the index of a table is its number.
-    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()>;
+    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()>;
 
     /// Logs the changes that fire no trigger.
-    async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Measured<()>;
+    async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()>;
 
     /// The requests that undo these changes. Inserted rows come first.
     fn undo(&mut self, entries: &[LogEntry]) -> Vec<String>;
@@ -73,7 +73,7 @@ pub(super) trait Database {
         &mut self,
         tables: &[Arc<Table>],
         relations: &BTreeSet<usize>,
-    ) -> Measured<()>;
+    ) -> Fallible<()>;
 
     /// The query for the image of each row.
     fn select_images(&self, table: &Table) -> String;
@@ -91,7 +91,7 @@ pub(super) trait Database {
     fn unique_index(&self, table: &Table, columns: &[&str]) -> [String; 2];
 
     /// Whether the server reports that a session waits for a lock.
-    async fn is_waiting(&mut self, session: u32) -> Measured<bool>;
+    async fn is_waiting(&mut self, session: u32) -> Fallible<bool>;
 }
 
 /// Statements as the requests of one transaction.

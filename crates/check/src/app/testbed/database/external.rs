@@ -18,7 +18,7 @@ use crate::{
             isolation,
         },
     },
-    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
 };
 
 pub(crate) struct ExternalServer {
@@ -33,7 +33,7 @@ pub(crate) struct ExternalServer {
 }
 
 impl ExternalServer {
-    pub(crate) async fn connect(url: &ServerUrl) -> Measured<Self> {
+    pub(crate) async fn connect(url: &ServerUrl) -> Fallible<Self> {
         let ServerUrl { dialect, host, port, user, password, mut database } = url.clone();
         isolation::connect((host.clone(), port)).await.map_err(|error| {
             Inconclusive(format!(
@@ -73,7 +73,7 @@ impl ExternalServer {
         }
     }
 
-    async fn open(&self) -> Measured<Connection> {
+    async fn open(&self) -> Fallible<Connection> {
         let url = self.login.url(self.dialect.into(), self.address, &self.login.database);
         Connection::open(&url, self.dialect).await.map_err(|Inconclusive(error)| {
             Inconclusive(format!(
@@ -84,7 +84,7 @@ impl ExternalServer {
     }
 
     /// Tries what a check needs.
-    async fn missing_privileges(&self, connection: &mut Connection) -> Measured<Vec<&'static str>> {
+    async fn missing_privileges(&self, connection: &mut Connection) -> Fallible<Vec<&'static str>> {
         let name = self.new_name();
         let needs = match self.dialect {
             Dialect::Postgres => vec![
@@ -125,7 +125,7 @@ impl ExternalServer {
         name
     }
 
-    pub(crate) async fn create_database(&self) -> Measured<Login> {
+    pub(crate) async fn create_database(&self) -> Fallible<Login> {
         let name = self.new_name();
         let mut connection = self.open().await?;
         connection.query(&format!("CREATE DATABASE {name}")).await?;
@@ -141,7 +141,7 @@ impl ExternalServer {
     }
 
     /// Drops a database of [`Self::create_database`].
-    pub(crate) async fn drop_database(&self, name: &str) -> Measured<()> {
+    pub(crate) async fn drop_database(&self, name: &str) -> Fallible<()> {
         self.drop_one(name).await?;
         match self.dialect {
             Dialect::Postgres => Ok(()),
@@ -149,7 +149,7 @@ impl ExternalServer {
         }
     }
 
-    async fn drop_one(&self, name: &str) -> Measured<()> {
+    async fn drop_one(&self, name: &str) -> Fallible<()> {
         let sql = match self.dialect {
             Dialect::Postgres => {
                 format!("DROP DATABASE IF EXISTS {} WITH (FORCE)", postgres::identifier(name))
@@ -169,7 +169,7 @@ impl ExternalServer {
     }
 
     /// Drops Locklab's databases, and those that the user's commands have created.
-    pub(crate) async fn drop_all(&self) -> Measured<()> {
+    pub(crate) async fn drop_all(&self) -> Fallible<()> {
         let mut result = Ok(());
         for name in self.guard.owned() {
             result = result.and(self.drop_one(&name).await);

@@ -24,7 +24,7 @@ use crate::{
             undo_rows::{LogEntry, insert_lists, key_condition},
         },
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 pub(super) const SETTINGS: [&str; 7] = [
@@ -168,7 +168,7 @@ pub(super) struct Mysql {
     schema: Schema,
 }
 
-pub(super) async fn open(login: &Login, address: SocketAddr) -> Measured<Mysql> {
+pub(super) async fn open(login: &Login, address: SocketAddr) -> Fallible<Mysql> {
     let url = login.url("mysql", address, &login.database);
     let mut connection = Connection::open(&url, Dialect::Mysql).await?;
     connection.query(SESSION).await?;
@@ -195,12 +195,12 @@ impl Database for Mysql {
         format!("{}_undo.changes", self.name)
     }
 
-    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
+    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()> {
         self.schema = track(&mut self.connection, &self.name, tables).await?;
         Ok(())
     }
 
-    async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
+    async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()> {
         self.schema.log_untriggered_changes(&mut self.connection, tables).await
     }
 
@@ -238,7 +238,7 @@ impl Database for Mysql {
     }
 
     /// InnoDB already keeps rows in the order of their key.
-    async fn order_rows(&mut self, _: &[Arc<Table>], _: &BTreeSet<usize>) -> Measured<()> {
+    async fn order_rows(&mut self, _: &[Arc<Table>], _: &BTreeSet<usize>) -> Fallible<()> {
         Ok(())
     }
 
@@ -270,7 +270,7 @@ impl Database for Mysql {
         ]
     }
 
-    async fn is_waiting(&mut self, session: u32) -> Measured<bool> {
+    async fn is_waiting(&mut self, session: u32) -> Fallible<bool> {
         is_waiting(&mut self.connection, session).await
     }
 }
@@ -296,7 +296,7 @@ struct Trigger {
     definition: String,
 }
 
-async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -> Measured<Schema> {
+async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -> Fallible<Schema> {
     let find = |database: &str, table: &str| {
         let quoted = format!("{}.{}", identifier(database), identifier(table));
         tables.iter().position(|it| it.quoted == quoted)
@@ -410,7 +410,7 @@ impl Schema {
         &self,
         connection: &mut Connection,
         tables: &[Arc<Table>],
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         let undo = format!("{}_undo", self.main);
         let marks = format!("FROM {undo}.changes WHERE relation < 0");
         let mut scanned = self.not_transactional.clone();
@@ -456,7 +456,7 @@ impl Schema {
     }
 }
 
-async fn is_waiting(connection: &mut Connection, session: u32) -> Measured<bool> {
+async fn is_waiting(connection: &mut Connection, session: u32) -> Fallible<bool> {
     let state = format!("SELECT state FROM information_schema.processlist WHERE id = {session}");
     let is_lock = |state: &str| {
         state == "User lock" || state.starts_with("Waiting for") && state.ends_with(" lock")

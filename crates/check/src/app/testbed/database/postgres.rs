@@ -23,7 +23,7 @@ use crate::{
             undo_rows::{LogEntry, insert_lists, key_condition},
         },
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 /// A table of up to this size gets its rows back in their original order.
@@ -202,7 +202,7 @@ pub(super) struct Postgres {
 
 /// Connects to each database of the server, the main one first. Each comes with the prefix of its
 /// tables' names.
-pub(super) async fn open(login: &Login, address: SocketAddr) -> Measured<Vec<(String, Postgres)>> {
+pub(super) async fn open(login: &Login, address: SocketAddr) -> Fallible<Vec<(String, Postgres)>> {
     let connect = async |database: &str| {
         Connection::open(&login.url("postgres", address, database), Dialect::Postgres).await
     };
@@ -250,7 +250,7 @@ impl Database for Postgres {
         "locklab_undo.changes".to_owned()
     }
 
-    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Measured<()> {
+    async fn start_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()> {
         self.connection.query(CREATE_LOG).await?;
         for (index, table) in tables.iter().enumerate().filter(|(_, table)| !table.is_view) {
             let quoted = &table.quoted;
@@ -274,7 +274,7 @@ impl Database for Postgres {
         Ok(())
     }
 
-    async fn complete_log(&mut self, _: &[Arc<Table>]) -> Measured<()> {
+    async fn complete_log(&mut self, _: &[Arc<Table>]) -> Fallible<()> {
         Ok(())
     }
 
@@ -324,7 +324,7 @@ impl Database for Postgres {
         &mut self,
         tables: &[Arc<Table>],
         relations: &BTreeSet<usize>,
-    ) -> Measured<()> {
+    ) -> Fallible<()> {
         for &relation in relations {
             let table = &tables[relation];
             let keys = table
@@ -390,7 +390,7 @@ impl Database for Postgres {
         ]
     }
 
-    async fn is_waiting(&mut self, session: u32) -> Measured<bool> {
+    async fn is_waiting(&mut self, session: u32) -> Fallible<bool> {
         let blockers =
             format!("pg_blocking_pids({session}) || pg_safe_snapshot_blocking_pids({session})");
         Ok(!self.connection.query(&format!("SELECT unnest({blockers})")).await?.is_empty())

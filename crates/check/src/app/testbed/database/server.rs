@@ -6,7 +6,7 @@ use locklab_embedded as embedded;
 use locklab_embedded::{Embedded, snapshot};
 
 use super::{connection::Connection, mysql, postgres};
-use crate::{app::model::statement::dialect::Dialect, engine::inconclusive::Measured};
+use crate::{app::model::statement::dialect::Dialect, engine::inconclusive::Fallible};
 
 /// In a snapshot, the statements that repeat the setup's `SET GLOBAL`.
 const SETTINGS_FILE: &str = "settings.json";
@@ -28,7 +28,7 @@ pub(crate) fn installed_version(dialect: Dialect) -> Option<String> {
 impl Server {
     /// Starts a server with the database `locklab`, and the `others`. Durability is off, because
     /// nothing outlives the check.
-    pub(crate) async fn start(dialect: Dialect, others: &BTreeSet<String>) -> Measured<Self> {
+    pub(crate) async fn start(dialect: Dialect, others: &BTreeSet<String>) -> Fallible<Self> {
         let (process, identifier): (_, fn(&str) -> String) = match dialect {
             Dialect::Postgres => (
                 embedded::postgres::start_with_superuser(&postgres::SETTINGS).await?,
@@ -55,7 +55,7 @@ impl Server {
         Ok(Self { process, dialect, defaults })
     }
 
-    pub(crate) async fn start_from(dialect: Dialect, snapshot: &Path) -> Measured<Self> {
+    pub(crate) async fn start_from(dialect: Dialect, snapshot: &Path) -> Fallible<Self> {
         let process = match dialect {
             Dialect::Postgres => {
                 embedded::postgres::start_from(snapshot, &postgres::SETTINGS).await?
@@ -75,7 +75,7 @@ impl Server {
     }
 
     /// Stops the server, and saves its data in the new folder `snapshot`.
-    pub(crate) async fn save(self, snapshot: &Path) -> Measured<()> {
+    pub(crate) async fn save(self, snapshot: &Path) -> Fallible<()> {
         let mut settings = Vec::new();
         if self.dialect == Dialect::Mysql {
             let mut connection = Connection::open(&self.process.url(), self.dialect).await?;

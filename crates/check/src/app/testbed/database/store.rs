@@ -25,7 +25,7 @@ use crate::{
             undo_rows::{LogEntry, RowDelta},
         },
     },
-    engine::inconclusive::{Inconclusive, Measured, inconclusive},
+    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
 };
 
 /// A background job may write while the seed is restored.
@@ -65,7 +65,7 @@ impl Store {
         login: &Login,
         address: SocketAddr,
         dialect: Dialect,
-    ) -> Measured<Vec<Self>> {
+    ) -> Fallible<Vec<Self>> {
         let store = |prefix, database| Self {
             tables: Vec::new(),
             prefix,
@@ -89,7 +89,7 @@ impl Store {
     }
 
     /// Reads the schema, and adds it to `catalog`.
-    pub(crate) async fn describe(&mut self, catalog: &mut Catalog) -> Measured<()> {
+    pub(crate) async fn describe(&mut self, catalog: &mut Catalog) -> Fallible<()> {
         self.tables = self.list_tables().await?;
         catalog.tables.extend(self.tables.iter().map(|it| table::word(&it.name)));
         let sql = self.database.scoped(self.database.queries().catalog);
@@ -100,13 +100,13 @@ impl Store {
     }
 
     /// Whether a stored routine does what the undo log would miss.
-    pub(crate) async fn defeats_undo_log(&mut self) -> Measured<bool> {
+    pub(crate) async fn defeats_undo_log(&mut self) -> Fallible<bool> {
         let sql = &self.database.scoped(self.database.queries().defeats_undo_log);
         Ok(!self.database.connection().query(sql).await?.is_empty())
     }
 
     /// Makes the present rows the seed, after [`Self::describe`].
-    pub(crate) async fn track(&mut self, has_undo_log: bool) -> Measured<()> {
+    pub(crate) async fn track(&mut self, has_undo_log: bool) -> Fallible<()> {
         self.sequences = self.read_sequences().await?;
         if has_undo_log {
             self.database.start_log(&self.tables).await?;
@@ -118,7 +118,7 @@ impl Store {
         Ok(())
     }
 
-    async fn list_tables(&mut self) -> Measured<Vec<Arc<Table>>> {
+    async fn list_tables(&mut self) -> Fallible<Vec<Arc<Table>>> {
         let sql = &self.database.scoped(self.database.queries().columns);
         let mut tables: Vec<Table> = Vec::new();
         let columns = self.database.connection().texts(sql).await?;
@@ -147,7 +147,7 @@ impl Store {
         Ok(tables.into_iter().map(Arc::new).collect())
     }
 
-    async fn read_schema(&mut self) -> Measured<Vec<[String; 2]>> {
+    async fn read_schema(&mut self) -> Fallible<Vec<[String; 2]>> {
         let sql = &self.database.scoped(self.database.queries().schema);
         let mut schema = self.database.connection().texts(sql).await?;
         schema.sort();
@@ -155,24 +155,24 @@ impl Store {
     }
 
     /// Makes the present schema the one that no run may change.
-    pub(crate) async fn adopt_schema(&mut self) -> Measured<()> {
+    pub(crate) async fn adopt_schema(&mut self) -> Fallible<()> {
         self.schema = self.read_schema().await?;
         Ok(())
     }
 
     /// The tables that were created after the undo log, as words of a statement.
-    pub(crate) async fn unlogged_tables(&mut self) -> Measured<Vec<String>> {
+    pub(crate) async fn unlogged_tables(&mut self) -> Fallible<Vec<String>> {
         let mut tables = self.list_tables().await?;
         tables.retain(|table| self.tables.iter().all(|logged| logged.quoted != table.quoted));
         Ok(tables.iter().map(|table| table::word(&table.name)).collect())
     }
 
-    pub(crate) async fn has_changed_schema(&mut self) -> Measured<bool> {
+    pub(crate) async fn has_changed_schema(&mut self) -> Fallible<bool> {
         Ok(self.read_schema().await? != self.schema)
     }
 
     /// The rows of every table. The schema and the large objects count as two more.
-    async fn read_contents(&mut self) -> Measured<Contents> {
+    async fn read_contents(&mut self) -> Fallible<Contents> {
         let mut contents = Contents::new();
         let mut size = 0;
         for table in self.list_tables().await? {
@@ -211,7 +211,7 @@ impl Store {
     }
 
     /// How the committed rows differ from the seed.
-    pub(crate) async fn changes(&mut self) -> Measured<Vec<Change>> {
+    pub(crate) async fn changes(&mut self) -> Fallible<Vec<Change>> {
         if self.contents.is_none() {
             return Ok(self.compact_log().await?.into_iter().map(|entry| entry.change).collect());
         }
@@ -227,7 +227,7 @@ impl Store {
     }
 
     /// Fails unless the changed rows fit into memory. Returns whether there are any.
-    pub(crate) async fn has_changes(&mut self) -> Measured<bool> {
+    pub(crate) async fn has_changes(&mut self) -> Fallible<bool> {
         self.database.complete_log(&self.tables).await?;
         let sql = format!(
             "SELECT coalesce(sum(octet_length(image) + 1), 0) FROM {}",
@@ -251,7 +251,7 @@ impl Store {
     }
 
     /// Makes the present rows the seed, and returns how that has changed.
-    pub(crate) async fn adopt_changes(&mut self) -> Measured<RowDelta> {
+    pub(crate) async fn adopt_changes(&mut self) -> Fallible<RowDelta> {
         let mut delta = RowDelta::default();
         if self.has_changes().await? {
             for LogEntry { relation, change, image } in self.compact_log().await? {
@@ -264,7 +264,7 @@ impl Store {
     }
 
     /// Changes the seed. The rows follow with the next restore.
-    pub(crate) async fn shift_seed(&mut self, delta: &RowDelta) -> Measured<()> {
+    pub(crate) async fn shift_seed(&mut self, delta: &RowDelta) -> Fallible<()> {
         let mut statements = Vec::new();
         for (relation, image, count) in delta.rows() {
             self.shifted.insert(relation);
@@ -277,12 +277,12 @@ impl Store {
     }
 
     /// Puts the restored rows of a shifted seed into the order that they have at every visit.
-    pub(crate) async fn order_rows(&mut self) -> Measured<()> {
+    pub(crate) async fn order_rows(&mut self) -> Fallible<()> {
         self.database.order_rows(&self.tables, &mem::take(&mut self.shifted)).await
     }
 
     /// Deletes the log entries that cancel out, and returns the others.
-    async fn compact_log(&mut self) -> Measured<Vec<LogEntry>> {
+    async fn compact_log(&mut self) -> Fallible<Vec<LogEntry>> {
         self.database.complete_log(&self.tables).await?;
         let id = self.database.queries().log_id;
         let log = self.database.log();
@@ -320,7 +320,7 @@ impl Store {
 
     /// Restores the seed. The undo log records that too, so it proves that nothing is left, except
     /// in ignored tables. Sequences are not reset, because clients cache their values.
-    pub(crate) async fn restore(&mut self, is_ignored: &dyn Fn(&str) -> bool) -> Measured<()> {
+    pub(crate) async fn restore(&mut self, is_ignored: &dyn Fn(&str) -> bool) -> Fallible<()> {
         for attempt in 0.. {
             let mut entries = self.compact_log().await?;
             match entries.iter().map(|it| &it.change.table.name).find(|name| !is_ignored(name)) {
@@ -361,7 +361,7 @@ impl Store {
         }
     }
 
-    async fn read_sequences(&mut self) -> Measured<Positions> {
+    async fn read_sequences(&mut self) -> Fallible<Positions> {
         let sql = &self.database.scoped(self.database.queries().sequences);
         let rows = self.database.connection().texts(sql).await?.into_iter();
         Ok(rows.filter_map(|[name, position]| Some((name, position.parse().ok()?))).collect())
@@ -371,12 +371,12 @@ impl Store {
     pub(crate) async fn sequence_targets(
         &mut self,
         includes_new: bool,
-    ) -> Measured<SequenceTargets> {
+    ) -> Fallible<SequenceTargets> {
         let now = self.read_sequences().await?;
         Ok(SequenceTargets(sequences::spread(&self.sequences, &now, includes_new)))
     }
 
-    pub(crate) async fn advance_sequences(&mut self, targets: SequenceTargets) -> Measured<()> {
+    pub(crate) async fn advance_sequences(&mut self, targets: SequenceTargets) -> Fallible<()> {
         self.awaited = self.advance(&self.tables.clone(), targets.0).await?;
         if !self.awaited.is_empty()
             && let Some(sql) = self.database.advance_on_creation(&self.awaited)
@@ -389,7 +389,7 @@ impl Store {
     }
 
     /// Advances the sequences that the run has just created.
-    pub(crate) async fn advance_new_sequences(&mut self) -> Measured<()> {
+    pub(crate) async fn advance_new_sequences(&mut self) -> Fallible<()> {
         if !self.awaited.is_empty() {
             let tables = self.list_tables().await?;
             self.awaited = self.advance(&tables, self.awaited.clone()).await?;
@@ -402,7 +402,7 @@ impl Store {
         &mut self,
         tables: &[Arc<Table>],
         mut targets: Positions,
-    ) -> Measured<Positions> {
+    ) -> Fallible<Positions> {
         if targets.is_empty() {
             return Ok(targets);
         }
@@ -425,12 +425,12 @@ impl Store {
         Some(self.database.unique_index(table, &columns?))
     }
 
-    pub(crate) async fn execute(&mut self, sql: &str) -> Measured<()> {
+    pub(crate) async fn execute(&mut self, sql: &str) -> Fallible<()> {
         self.database.connection().query(sql).await.map(drop)
     }
 
     /// The rows that a query of the user's returns. It cannot write.
-    pub(crate) async fn read(&mut self, sql: &str) -> Measured<Vec<Row>> {
+    pub(crate) async fn read(&mut self, sql: &str) -> Fallible<Vec<Row>> {
         let connection = self.database.connection();
         connection.query("START TRANSACTION READ ONLY").await?;
         let rows = connection.query(sql).await?;
@@ -439,12 +439,12 @@ impl Store {
     }
 
     /// Whether the server reports that a session waits for a lock.
-    pub(crate) async fn is_waiting(&mut self, session: u32) -> Measured<bool> {
+    pub(crate) async fn is_waiting(&mut self, session: u32) -> Fallible<bool> {
         self.database.is_waiting(session).await
     }
 
     /// Whether one of these sessions still exists, and so may hold locks.
-    pub(crate) async fn has_any(&mut self, sessions: &[u32]) -> Measured<bool> {
+    pub(crate) async fn has_any(&mut self, sessions: &[u32]) -> Fallible<bool> {
         let sql = &self.database.scoped(self.database.queries().sessions);
         let ids = self.database.connection().texts(sql).await?;
         Ok(ids.iter().any(|[id]| id.parse().is_ok_and(|id| sessions.contains(&id))))

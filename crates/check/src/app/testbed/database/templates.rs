@@ -8,7 +8,7 @@ use crate::{
         model::{login::Login, statement::dialect::Dialect},
         testbed::database::{connection::Connection, postgres::identifier},
     },
-    engine::inconclusive::Measured,
+    engine::inconclusive::Fallible,
 };
 
 /// What belongs to the server and not to a database, so that no template has it.
@@ -31,7 +31,7 @@ pub(crate) struct Templates {
 
 impl Templates {
     /// Copies the databases of a server that nothing is connected to.
-    pub(crate) async fn create(login: &Login, address: SocketAddr) -> Measured<Self> {
+    pub(crate) async fn create(login: &Login, address: SocketAddr) -> Fallible<Self> {
         let mut connection =
             Connection::open(&login.url("postgres", address, "postgres"), Dialect::Postgres)
                 .await?;
@@ -49,7 +49,7 @@ impl Templates {
     }
 
     /// Returns false if that has not brought the seed back, as when a run has created a role.
-    pub(crate) async fn restore(&mut self) -> Measured<bool> {
+    pub(crate) async fn restore(&mut self) -> Fallible<bool> {
         for (number, database) in self.databases.iter().enumerate() {
             self.connection.query(&format!("DROP DATABASE {database} WITH (FORCE)")).await?;
             self.connection

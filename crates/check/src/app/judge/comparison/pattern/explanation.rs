@@ -17,7 +17,7 @@ const CANDIDATES_MAX: usize = 300;
 impl Pattern {
     /// The differences in the rows and calls, or else in the replies.
     pub(crate) fn differences(&self, run: Sample<'_>, in_replies: bool) -> Vec<RecordDiff> {
-        let records = self.padding.apply(run.records);
+        let records = self.optional_columns.apply(run.records);
         let run = Sample { records: &records, ..run };
         // A wrong reference is looked for only if all else is equal, because it would add noise.
         let explain = |renames| {

@@ -13,7 +13,7 @@ use crate::app::{
 };
 
 #[derive(Clone)]
-pub(crate) struct Cast<'a> {
+pub(crate) struct OperationPair<'a> {
     pub project: &'a Project,
     /// Those of A and B.
     operations: [&'a Operation; 2],
@@ -22,13 +22,13 @@ pub(crate) struct Cast<'a> {
     pub is_retry: bool,
 }
 
-impl<'a> Cast<'a> {
-    pub(crate) fn pair(project: &'a Project, operations: [&'a Operation; 2]) -> Self {
+impl<'a> OperationPair<'a> {
+    pub(crate) fn new(project: &'a Project, operations: [&'a Operation; 2]) -> Self {
         Self { project, operations, has_workers: project.worker.is_some(), is_retry: false }
     }
 
     pub(crate) fn retry(project: &'a Project, operation: &'a Operation) -> Self {
-        Self { is_retry: true, ..Self::pair(project, [operation; 2]) }
+        Self { is_retry: true, ..Self::new(project, [operation; 2]) }
     }
 
     /// The operations with these names, or else the only one.
@@ -41,15 +41,15 @@ impl<'a> Cast<'a> {
         if is_retry {
             Self::retry(project, operation(0))
         } else {
-            Self::pair(project, [0, 1].map(operation))
+            Self::new(project, [0, 1].map(operation))
         }
     }
 
-    pub(crate) fn operation(&self, role: Role) -> &'a Operation {
+    pub(crate) fn get(&self, role: Role) -> &'a Operation {
         self.operations[usize::from(role == Role::B)]
     }
 
-    pub(crate) fn operations(&self) -> impl Iterator<Item = (Role, &'a Operation)> + use<'a> {
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (Role, &'a Operation)> + use<'a> {
         Role::OPERATIONS.into_iter().zip(self.operations)
     }
 
@@ -99,7 +99,7 @@ impl<'a> Cast<'a> {
 
     /// The names of the operations, if they come from a file.
     pub(crate) fn names(&self) -> Option<[String; 2]> {
-        let name = |role: Role| self.operation(role).name.clone();
+        let name = |role: Role| self.get(role).name.clone();
         Some([name(Role::A)?, name(Role::B)?])
     }
 
@@ -118,7 +118,7 @@ impl<'a> Cast<'a> {
 
     /// For example, `A`, `pay (A)` or `worker 1`.
     pub(crate) fn title(&self, slot: Slot) -> String {
-        match &self.operation(slot.role()).name {
+        match &self.get(slot.role()).name {
             Some(name) if slot.is_operation() => format!("{name} ({slot})"),
             _ => slot.to_string(),
         }

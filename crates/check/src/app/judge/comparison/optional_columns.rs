@@ -16,12 +16,12 @@ type RowId = (String, Vec<String>);
 
 /// The columns of seeded rows that only some runs of one order have changed.
 #[derive(Debug, Clone, Default)]
-pub(super) struct Padding(BTreeMap<RowId, BTreeSet<String>>);
+pub(super) struct OptionalColumns(BTreeMap<RowId, BTreeSet<String>>);
 
-impl Padding {
+impl OptionalColumns {
     pub(super) fn learn<'a>(runs: impl Iterator<Item = &'a [Record]>) -> Self {
         let mut first: BTreeMap<RowId, BTreeSet<&String>> = BTreeMap::new();
-        let mut padding = Self::default();
+        let mut optional_columns = Self::default();
         for (row, record) in runs.flatten().filter_map(|record| Some((row_id(record)?, record))) {
             let columns: BTreeSet<&String> = record.fields().map(|(column, _)| column).collect();
             let known = first.entry(row.clone()).or_insert_with(|| columns.clone());
@@ -29,10 +29,10 @@ impl Padding {
             let is_opaque =
                 |column: &&&String| record::text(&record.seeded[**column]).len() >= OPAQUE_MIN;
             for column in known.symmetric_difference(&columns).filter(is_opaque) {
-                padding.0.entry(row.clone()).or_default().insert((*column).clone());
+                optional_columns.0.entry(row.clone()).or_default().insert((*column).clone());
             }
         }
-        padding
+        optional_columns
     }
 
     /// The records with the seed's value in each of those columns that they lack.

@@ -45,31 +45,31 @@ impl Tier {
 
 /// The order within the tier `data`.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) enum Gravity {
+pub(crate) enum Impact {
     /// A bypassed refusal, a negative number, or a second outside call.
-    Grave,
-    Usual,
+    High,
+    Normal,
     /// A time, a view counter, or a row of a log.
-    Bookkeeping,
+    Low,
 }
 
-impl Gravity {
+impl Impact {
     pub(crate) fn of(difference: &RecordDiff) -> Self {
         let is_negative = |text: &str| text.parse::<f64>().is_ok_and(|number| number < 0.0);
         match (&difference.kind, difference.source) {
-            _ if word_lists::LOGS.has_word_of(&difference.name) => Self::Bookkeeping,
-            (DiffKind::Extra { .. }, Source::Call | Source::Email) => Self::Grave,
+            _ if word_lists::LOGS.has_word_of(&difference.name) => Self::Low,
+            (DiffKind::Extra { .. }, Source::Call | Source::Email) => Self::High,
             (DiffKind::Changed { cells }, _)
                 if cells
                     .iter()
                     .any(|cell| is_negative(&cell.value) && !is_negative(&cell.serial_value)) =>
             {
-                Self::Grave
+                Self::High
             }
             (DiffKind::Changed { cells }, Source::Table) if cells.iter().all(is_bookkeeping) => {
-                Self::Bookkeeping
+                Self::Low
             }
-            _ => Self::Usual,
+            _ => Self::Normal,
         }
     }
 
@@ -77,12 +77,12 @@ impl Gravity {
     pub(crate) fn of_harm(harm: &Harm, succeeded: &BTreeSet<Role>) -> Self {
         let has_bypassed_refusal = succeeded.len() > harm.serial_successes.len();
         match harm.differences.iter().map(Self::of).min() {
-            Some(Self::Usual) | None
+            Some(Self::Normal) | None
                 if has_bypassed_refusal || harm.verdict == Verdict::Invariant =>
             {
-                Self::Grave
+                Self::High
             }
-            gravest => gravest.unwrap_or(Self::Usual),
+            gravest => gravest.unwrap_or(Self::Normal),
         }
     }
 }

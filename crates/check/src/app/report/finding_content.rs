@@ -16,14 +16,14 @@ use crate::app::{
             record_diff::{Cell, DiffKind, RecordDiff},
         },
         graph::Dependency,
-        gravity::{Gravity, Tier},
+        impact::{Impact, Tier},
     },
     model::{
         step::StepIndex,
         verdict::{Severity, Verdict},
         word_lists,
     },
-    project::cast::Cast,
+    project::operation_pair::OperationPair,
     report::{
         advice_text,
         content::{DependencyContent, FindingContent, Fix, FixStatus},
@@ -36,18 +36,15 @@ use crate::app::{
 const SOURCE_HINT: &str = "For source lines, make the application print the stack trace of an unexpected database error, \
     with the frames of your own code.";
 
-pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
-    let finding = &masking::finding(finding, cast.project);
+pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> FindingContent {
+    let finding = &masking::finding(finding, operations.project);
     let Finding { harm, run, diagnosis, follow_up: FollowUp { sources, .. }, .. } = finding;
     let differences = finding_title::differences(finding);
     let transcript = Transcript::new(finding);
     let explanation = diagnosis.explanation.as_ref();
     // No --ignore hides that other operations succeed than in any serial run.
     let can_ignore = harm.verdict != Verdict::LostEvent
-        && harm
-            .differences
-            .iter()
-            .all(|difference| Gravity::of(difference) == Gravity::Bookkeeping)
+        && harm.differences.iter().all(|difference| Impact::of(difference) == Impact::Low)
         && harm.serial_successes == run.outcome.succeeded
         && harm.differences.iter().all(|it| !matches!(it.source, Source::Reply | Source::Redis));
     let subjects = harm.subjects();
@@ -55,7 +52,7 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
     let is_needed =
         |it: &&String| it.rsplit_once('.').is_none_or(|(table, _)| !subjects.contains(table));
     let ignore = subjects.iter().filter(is_needed).cloned().collect::<Vec<_>>().join(",");
-    let is_exclusive = !cast.has_one_operation() && harm.serial_successes.len() < 2;
+    let is_exclusive = !operations.has_one_operation() && harm.serial_successes.len() < 2;
     let conflict = if harm.verdict == Verdict::Order { Vec::new() } else { transcript.conflict() };
     let line = |step: StepIndex| conflict.iter().rposition(|line| line.step == Some(step));
     let dependency = |edge: &Dependency| {
@@ -65,27 +62,31 @@ pub(super) fn finding(finding: &Finding, cast: &Cast<'_>) -> FindingContent {
         id: harm.verdict,
         severity: finding.severity,
         tier: Tier::of(harm),
-        operations: cast.names(),
-        pairs: Vec::from_iter(cast.names()),
+        operations: operations.names(),
+        pairs: Vec::from_iter(operations.names()),
         other_harms: Vec::new(),
         dependencies: diagnosis.cycle.iter().filter_map(dependency).collect(),
         is_notable: is_notable(finding),
-        title: finding_title::title(finding, cast, &differences),
+        title: finding_title::title(finding, operations, &differences),
         differences,
         excerpts: if harm.verdict == Verdict::Order {
             Vec::new()
         } else {
-            finding_title::evidence(run, cast)
+            finding_title::evidence(run, operations)
         },
-        actors: transcript.actors(cast),
+        actors: transcript.actors(operations),
         conflict,
         schedule: transcript.schedule(),
         anomaly: diagnosis.anomaly,
         cause: explanation.map(|it| it.cause.clone()),
-        fix: explanation.map(|explanation| fix(finding, explanation, cast)),
+        fix: explanation.map(|explanation| fix(finding, explanation, operations)),
         ignore: Some(ignore).filter(|it| !it.is_empty() && can_ignore),
-        replay: cast.replay(&run.plan, run.fault).map(|it| it.to_string()),
-        only: cast.project.recording.as_ref().map(|_| Vec::from_iter(cast.routes()).join(",")),
+        replay: operations.replay(&run.plan, run.fault).map(|it| it.to_string()),
+        only: operations
+            .project
+            .recording
+            .as_ref()
+            .map(|_| Vec::from_iter(operations.routes()).join(",")),
         schedule_number: finding.schedule_number,
         source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
         guide: guide(harm.verdict, diagnosis.anomaly, is_exclusive),
@@ -103,8 +104,8 @@ pub(super) fn is_notable(finding: &Finding) -> bool {
     finding.severity != Severity::Note || finding.harm.differences.iter().any(has_status)
 }
 
-fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
-    let advice = advice_text::of(&explanation.advice, cast.project.db);
+fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<'_>) -> Fix {
+    let advice = advice_text::of(&explanation.advice, operations.project.db);
     let FixResult::Tried(candidate, trial) = &finding.follow_up.fix else {
         let is_abandoned = finding.follow_up.fix == FixResult::Abandoned;
         let note =
@@ -139,7 +140,7 @@ fn fix(finding: &Finding, explanation: &Explanation, cast: &Cast<'_>) -> Fix {
                 finding.run.performed().filter(|(traced, _)| traced.id.label == *label).map(
                     |(traced, step)| {
                         let operation =
-                            step.slot.is_operation().then(|| &cast.operation(step.role()).name);
+                            step.slot.is_operation().then(|| &operations.get(step.role()).name);
                         (operation, traced.id.occurrence)
                     },
                 );
