@@ -4,3 +4,4 @@ pub(crate) mod check_result;
 pub(crate) mod finding;
 pub(crate) mod pair_result;
 pub(crate) mod recording_summary;
+pub(crate) mod testbed_facts;

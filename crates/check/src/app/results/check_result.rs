@@ -1,8 +1,6 @@
 //! The results of all pairs, and their findings by cause.
 
-use std::{collections::BTreeSet, ptr};
-
-use serde::{Deserialize, Serialize};
+use std::ptr;
 
 use crate::app::{
     judge::{impact::Tier, success},
@@ -14,7 +12,10 @@ use crate::app::{
         accepted::AcceptedEntry, operation::Operation, operation_pair::OperationPair,
         settings::Project,
     },
-    results::{finding::Finding, pair_result::PairResult, recording_summary::RecordingSummary},
+    results::{
+        finding::Finding, pair_result::PairResult, recording_summary::RecordingSummary,
+        testbed_facts::TestbedFacts,
+    },
 };
 
 /// Everything that a report is made from.
@@ -143,24 +144,4 @@ impl CheckResult<'_> {
 pub(crate) struct Place {
     pub pair: usize,
     pub index: usize,
-}
-
-/// What a report says about the servers and the application's processes.
-#[derive(Clone, Default, Serialize, Deserialize)]
-pub(crate) struct TestbedFacts {
-    /// Of the database, and of Redis if it is installed.
-    pub versions: Vec<String>,
-    pub restart_reason: Option<String>,
-    pub copy_reason: Option<String>,
-    pub is_seed_reused: bool,
-    /// How many statements the idle application repeats.
-    pub background_statements: usize,
-    /// The tables of those statements.
-    #[serde(default)]
-    pub background_tables: BTreeSet<String>,
-    /// The tables that the idle workers write.
-    pub heartbeats: BTreeSet<String>,
-    pub is_isolated: bool,
-    /// The connections that isolation has refused, and how to allow them.
-    pub refusals: Option<String>,
 }

@@ -27,8 +27,8 @@ use crate::app::{
         verdict::Severity,
     },
     results::{
-        check_result::TestbedFacts,
         finding::{Finding, FollowUp},
+        testbed_facts::TestbedFacts,
     },
 };
 

@@ -15,10 +15,7 @@ use crate::{
             operation_pair::OperationPair, recorded_request::RecordedRequest, settings::Project,
         },
         recording::saved_requests::SavedRequest,
-        results::{
-            check_result::{CheckResult, TestbedFacts},
-            pair_result::Skip,
-        },
+        results::{check_result::CheckResult, pair_result::Skip, testbed_facts::TestbedFacts},
         run::{calibration::Calibration, enqueueing::may_enqueue, runner::Runner},
         search::{
             measurement,

@@ -15,10 +15,11 @@ use crate::{
         project::{ignored_data::Ignored, operation_pair::OperationPair, settings::Project},
         recording::saved_requests::{self, SavedRequest},
         results::{
-            check_result::{CheckResult, TestbedFacts},
+            check_result::CheckResult,
             finding::{Finding, FollowUp},
             pair_result::{PairResult, Progress},
             recording_summary::RecordingSummary,
+            testbed_facts::TestbedFacts,
         },
         search::sweep,
     },
