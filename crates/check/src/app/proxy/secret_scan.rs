@@ -42,7 +42,7 @@ pub(super) fn attach<B: Body<Data = Bytes>>(
     // Unlike `map_frame`, this keeps the body's length.
     request.map(|body| {
         body.inspect_frame(move |frame: &Frame<Bytes>| {
-            scan.append(frame.data_ref().map_or(&[], |data| data))
+            scan.append(frame.data_ref().map_or(&[], |data| data));
         })
     })
 }

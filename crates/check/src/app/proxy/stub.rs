@@ -34,8 +34,6 @@ use crate::{
     engine::{resp::Closed, text::shorten},
 };
 
-/// Parts of the names of parameters whose values are not displayed.
-
 const ID_PREFIX: &str = "stub_";
 const CREDENTIAL_HEADERS: [&str; 3] = ["authorization", "x-api-key", "api-key"];
 const KEY_HEADERS: [&str; 3] = ["idempotency-key", "x-idempotency-key", "paypal-request-id"];

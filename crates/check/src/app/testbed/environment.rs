@@ -230,8 +230,12 @@ pub fn is_ci() -> bool {
 
 /// The folder in which the user's programs cache data.
 pub(crate) fn cache_folder() -> Option<PathBuf> {
-    let absolute = |name| env::var_os(name).map(PathBuf::from).filter(|it| it.is_absolute());
-    absolute("XDG_CACHE_HOME").or_else(|| Some(absolute("HOME")?.join(".cache")))
+    absolute_path("XDG_CACHE_HOME").or_else(|| Some(absolute_path("HOME")?.join(".cache")))
+}
+
+/// The value of a variable, if it is an absolute path.
+pub(super) fn absolute_path(variable: &str) -> Option<PathBuf> {
+    env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute())
 }
 
 /// Each variable with the file that sets it, if any. A later one overrides an earlier one.

@@ -21,6 +21,7 @@ use super::{
     disk::{self, Access},
     validation::SIZE_MAX,
 };
+use crate::app::testbed::environment;
 
 const LOCK: &str = "lock";
 /// A file with the path of the user's folder.
@@ -32,11 +33,10 @@ const BACKUP: &str = "backup";
 
 /// The folder of all workspaces. A container's user often has no home, or has it in the repository.
 pub(super) fn state_folder(project: &Path, folders: &[&Path]) -> io::Result<PathBuf> {
-    let variable = |name| env::var_os(name).map(PathBuf::from).filter(|path| path.is_absolute());
     let private_name = format!("locklab-files-{}", geteuid());
     let candidates = [
-        variable("XDG_STATE_HOME").map(|state| state.join("locklab/files")),
-        variable("HOME").map(|home| home.join(".local/state/locklab/files")),
+        environment::absolute_path("XDG_STATE_HOME").map(|state| state.join("locklab/files")),
+        environment::absolute_path("HOME").map(|home| home.join(".local/state/locklab/files")),
         Some(Path::new("/var/tmp").join(&private_name)),
         Some(env::temp_dir().join(&private_name)),
     ];
