@@ -1,6 +1,18 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [carts, counters, jobs, notes, products, seats, tickets, users], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  catalog:
+    tables: [carts, counters, jobs, notes, products, seats, tickets, users]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {carts: ["1:buyer"], counters: ["1:id"], jobs: ["1:id"], notes: ["1:id"], products: ["1:id"], seats: ["1:id"], tickets: ["1:id"], users: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
   recording:
     requests: 3
     writing: 2
@@ -15,7 +27,7 @@ Checked:
   requests:
   - method: POST
     uri: "/count"
-    headers: &2 [[host, !bytes "127.0.0.1:18041"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:12981"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -25,12 +37,12 @@ Checked:
       plan: &3 {order: [A], pauses: [], swaps_workers: false}
       fault: null
       steps:
-      - &6 {slot: A, statement: &8 {Sql: [[SELECT n FROM counters WHERE id = 1, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &15 {Rows: {columns: [n], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &7 {slot: A, statement: &9 {Sql: [[UPDATE counters SET n = n + 1 WHERE id = 1 RETURNING n, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &4 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &6 {slot: A, statement: &8 {Sql: [[SELECT n FROM counters WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &15 {Rows: {columns: [n], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &7 {slot: A, statement: &9 {Sql: [[UPDATE counters SET n = n + 1 WHERE id = 1 RETURNING n, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &4 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace: [[{id: &10 {actor: A, label: 1487150052, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &11 {actor: A, label: 3825555528, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
       reached: 0
-      exchanges: [&12 {slot: A, request: POST /count, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&12 {slot: A, request: POST /count, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -58,7 +70,7 @@ Checked:
       events: []
       trace: []
       reached: 0
-      exchanges: [{slot: A, request: POST /log_in, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [{slot: A, request: POST /log_in, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
@@ -73,11 +85,11 @@ Checked:
     run:
       plan: *3
       fault: null
-      steps: [{slot: A, statement: {Sql: [[INSERT INTO notes DEFAULT VALUES, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
+      steps: [{slot: A, statement: {Sql: [[INSERT INTO notes DEFAULT VALUES, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
       events: []
       trace: [[{id: {actor: A, label: 2930294244, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]]
       reached: 0
-      exchanges: [{slot: A, request: POST /private_note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [{slot: A, request: POST /private_note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -91,7 +103,7 @@ Checked:
         delay_queues: []
         has_unread_keys: false
   pairs:
-  - cast: [[POST /count, POST /count], false]
+  - operations: [[POST /count, POST /count], false]
     progress: {coverage: {run: [1, 1], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -101,31 +113,31 @@ Checked:
         steps:
         - *6
         - *7
-        - {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: &16 {Rows: {columns: [n], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &23 {slot: B, statement: *9, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &16 {Rows: {columns: [n], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &23 {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
         trace: [&24 [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &17 {actor: B, label: 1487150052, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: &18 {actor: B, label: 3825555528, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
-        exchanges: &25 [*12, &19 {slot: B, request: POST /count, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &25 [*12, &19 {slot: B, request: POST /count, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &20 {A: &13 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *13}
         logs: {}
         state:
-          clock: {start: 1798675033.0439842, length: 0.3280625343322754}
+          clock: {start: 1798676420.4871776, length: 0.1682415008544922}
           changes: &21 [*14, {table: *1, row: ["1", "2"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &22 [19185, 20424, 23310, 23474, 33201, 34133, 36389, 36701, 38375, 39161, 39601, 40117, 42249, 42717, 42979, 43115, 44347, 44405, 44609, 44977, 45057, 45385]
+          ports: &22 [16271, 17725, 21252, 24923, 32953, 34249, 34693, 34863, 35465, 36025, 36271, 37681, 39333, 39877, 39971, 41661, 42451, 43953, 44487, 45229, 45995, 46545]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *15, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *9, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *16, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *9, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *15, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *16, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
         trace: [[{id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
@@ -133,7 +145,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798675033.4288828, length: 0.3173379898071289}
+          clock: {start: 1798676420.6696782, length: 0.14782404899597168}
           changes: *21
           calls: []
           violation: null
@@ -151,7 +163,7 @@ Checked:
             steps:
             - *6
             - *7
-            - {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *15, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *15, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *23
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
             trace: [*24, [{id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
@@ -160,7 +172,7 @@ Checked:
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798675033.8128798, length: 0.3448755741119385}
+              clock: {start: 1798676420.8506753, length: 0.14012742042541504}
               changes: *21
               calls: []
               violation: null

@@ -344,7 +344,7 @@ fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Cav
             finding_title::successes(pair.baseline.starting_with(Role::A))
         );
     }
-    if scope::lacks_refusal(check) {
+    if check.project.operations().len() == 1 && scope::lacks_refusal(check) {
         line += " If B should fail there, the code is wrong even without concurrency: --invariant tests that.";
     }
     line
