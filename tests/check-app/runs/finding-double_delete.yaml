@@ -1,31 +1,46 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[double_delete, double_delete], false]
-    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+  - operations: [[double_delete, double_delete], false]
+    progress: {coverage: {run: [1, 1], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &12 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps: &13
         - &19 {slot: A, statement: &1 {Sql: [[SELECT id FROM posts WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Rows: {columns: [id], first: ["1"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: &3 {Sql: [[DELETE FROM posts WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &4 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &30 {slot: A, statement: &3 {Sql: [[DELETE FROM posts WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &4 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [id], first: [], count: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &14 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
         trace: &15 [&20 [{id: &7 {actor: A, label: 2117773625, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &18 {actor: A, label: 543133801, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &6 {actor: B, label: 2117773625, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
-        exchanges: &16 [&22 {slot: A, request: POST /double_delete, status: 200, location: null, is_dropped: false, body: []}, {slot: B, request: POST /double_delete, status: 404, location: null, is_dropped: false, body: []}]
+        exchanges: &16 [&22 {slot: A, request: POST /double_delete, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: B, request: POST /double_delete, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &17 {A: &9 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &8 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798592337.0020566, length: 1.9906740188598633}
+          clock: {start: 1798676663.666215, length: 0.14893531799316406}
           changes: &10 [{table: {name: posts, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: state, is_key: false, data_type: "", is_generated: false}, {name: version, is_key: false, data_type: "", is_generated: false}], quoted: public.posts, is_view: false}, row: ["1", paid, "1"], count: -1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &11 [12316, 20143, 24842, 27651, 34455, 34691, 35137, 35829, 36321, 38341, 38607, 38799, 39079, 39401, 42821, 43045, 43495, 43701, 44169, 44657, 45107, 45233]
+          ports: &11 [17238, 19321, 23843, 26814, 32923, 33201, 33371, 33375, 33941, 34899, 35567, 35693, 36121, 36813, 37115, 37695, 41385, 43537, 44029, 44897, 45717, 45929]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -37,11 +52,11 @@ Checked:
         events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
         trace: [[{id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &21 {actor: B, label: 543133801, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
-        exchanges: [&23 {slot: B, request: POST /double_delete, status: 200, location: null, is_dropped: false, body: []}, {slot: A, request: POST /double_delete, status: 404, location: null, is_dropped: false, body: []}]
+        exchanges: [&23 {slot: B, request: POST /double_delete, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: POST /double_delete, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: {A: *8, B: *9}
         logs: {}
         state:
-          clock: {start: 1798592339.2246406, length: 2.3993489742279053}
+          clock: {start: 1798676663.8402536, length: 0.1637418270111084}
           changes: *10
           calls: []
           violation: null
@@ -60,7 +75,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798592329.0027068, length: 3.2388768196105957}
+          clock: {start: 1798676659.5101619, length: 0.11892127990722656}
           changes: *10
           calls: []
           violation: null
@@ -71,23 +86,43 @@ Checked:
           has_unread_keys: false
       order_varies: false
       entries:
+      - Reference:
+          plan: *12
+          fault: null
+          steps: *13
+          events: *14
+          trace: *15
+          reached: 0
+          exchanges: *16
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798676664.1809964, length: 0.10954761505126953}
+            changes: *10
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *11
+            delay_queues: []
+            has_unread_keys: false
       - Schedule:
           run:
             plan: &24 {order: [A, B], pauses: [*18], swaps_workers: false}
             fault: null
             steps: &25
             - *19
-            - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &32 {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &31 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: &26 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
-            trace: &27 [*20, [{id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            trace: &27 [*20, &33 [{id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
             reached: 1
             exchanges: &28 [*22, *23]
             endings: &29 {A: *9, B: *9}
             logs: {}
             state:
-              clock: {start: 1798592342.363403, length: 2.416952133178711}
+              clock: {start: 1798676664.026543, length: 0.136185884475708}
               changes: *10
               calls: []
               violation: null
@@ -108,7 +143,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798592345.2904332, length: 2.714277505874634}
+              clock: {start: 1798676664.3151402, length: 0.10874199867248535}
               changes: *10
               calls: []
               violation: null
@@ -127,7 +162,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798592348.4394765, length: 2.2586305141448975}
+              clock: {start: 1798676664.4329383, length: 0.07597899436950684}
               changes: *10
               calls: []
               violation: null
@@ -139,7 +174,37 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[race, 1, {window_end: DELETE FROM posts WHERE id = 1, sources: {was_tried: true, traces: [[*18, [&30 {file: server.py, line: 147, function: double_delete, is_package: false}, {file: server.py, line: 207, function: do_POST, is_package: false}]]], naming_table: [[543133801, *30]]}, fix: Untried}]]
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*18, *21], swaps_workers: false}
+            fault: null
+            steps:
+            - *19
+            - *30
+            - *31
+            - {slot: B, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *32, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Ended: B}]
+            trace: [*20, *33, [{id: *18, position: 0, pauses_before: 2, is_uncontended: false}, 1], [{id: *21, position: 1, pauses_before: 2, is_uncontended: true}, 3]]
+            reached: 2
+            exchanges: *28
+            endings: *29
+            logs: {}
+            state:
+              clock: {start: 1798676664.5224202, length: 0.10600781440734863}
+              changes: *10
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *11
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: [[double-delete, 1, {window_end: null, sources: {was_tried: true, traces: [[*18, [&34 {file: server.py, line: 228, function: double_delete, is_package: false}, {file: server.py, line: 315, function: do_POST, is_package: false}]]], naming_table: [[543133801, *34]]}, fix: Untried}]]
   unchecked: []
   independent: []
   aborted: null

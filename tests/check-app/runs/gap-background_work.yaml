@@ -1,6 +1,18 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 1, background_tables: [counters], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [carts, counters, jobs, notes, products, seats, tickets, users], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  catalog:
+    tables: [carts, counters, jobs, notes, products, seats, tickets, users]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {carts: ["1:buyer"], counters: ["1:id"], jobs: ["1:id"], notes: ["1:id"], products: ["1:id"], seats: ["1:id"], tickets: ["1:id"], users: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
   recording:
     requests: 11
     writing: 11
@@ -15,7 +27,7 @@ Checked:
   requests:
   - method: POST
     uri: "/a/note"
-    headers: &1 [[host, !bytes "127.0.0.1:18857"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &1 [[host, !bytes "127.0.0.1:17069"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -24,16 +36,16 @@ Checked:
     run:
       plan: &2 {order: [A], pauses: [], swaps_workers: false}
       fault: null
-      steps: &3 [&6 {slot: A, statement: &7 {Sql: [[INSERT INTO notes DEFAULT VALUES, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &8 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
+      steps: &3 [&6 {slot: A, statement: &7 {Sql: [[INSERT INTO notes DEFAULT VALUES, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &8 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
       events: []
       trace: &4 [[{id: &9 {actor: A, label: 2930294244, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]]
       reached: 0
-      exchanges: [&10 {slot: A, request: POST /a/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&10 {slot: A, request: POST /a/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes: [{table: &5 {name: notes, columns: [&69 {name: id, is_key: true, data_type: "", is_generated: false}], quoted: public.notes, is_view: false}, row: ["1"], count: 1}]
+        changes: [{table: &5 {name: notes, columns: [{name: id, is_key: true, data_type: "", is_generated: false}], quoted: public.notes, is_view: false}, row: ["1"], count: 1}]
         calls: []
         violation: null
         keys: []
@@ -56,7 +68,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&27 {slot: A, request: POST /b/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&27 {slot: A, request: POST /b/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -84,7 +96,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&34 {slot: A, request: POST /c/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&34 {slot: A, request: POST /c/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -112,7 +124,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&38 {slot: A, request: POST /d/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&38 {slot: A, request: POST /d/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -140,7 +152,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&42 {slot: A, request: POST /e/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&42 {slot: A, request: POST /e/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -168,7 +180,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&46 {slot: A, request: POST /f/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&46 {slot: A, request: POST /f/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -196,7 +208,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&50 {slot: A, request: POST /g/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&50 {slot: A, request: POST /g/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -224,7 +236,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&54 {slot: A, request: POST /h/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&54 {slot: A, request: POST /h/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -252,7 +264,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&58 {slot: A, request: POST /i/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&58 {slot: A, request: POST /i/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -280,7 +292,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&62 {slot: A, request: POST /j/note, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&62 {slot: A, request: POST /j/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -308,7 +320,7 @@ Checked:
       events: []
       trace: *4
       reached: 0
-      exchanges: [&66 {slot: A, request: POST /note_and_count_later, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&66 {slot: A, request: POST /note_and_count_later, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -322,7 +334,7 @@ Checked:
         delay_queues: []
         has_unread_keys: false
   pairs:
-  - cast: [[POST /a/note, POST /a/note], false]
+  - operations: [[POST /a/note, POST /a/note], false]
     progress: &23 {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: [counters]
     evidence:
@@ -331,28 +343,28 @@ Checked:
         fault: null
         steps: &21
         - *6
-        - {slot: B, statement: *7, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &25 [{Answered: 0}, {Ended: A}, {Answered: 1}, {Ended: B}]
         trace: &26 [[{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &12 {actor: B, label: 2930294244, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
-        exchanges: &22 [*10, &13 {slot: B, request: POST /a/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &22 [*10, &13 {slot: B, request: POST /a/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &14 {A: &11 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *11}
         logs: {}
         state:
-          clock: {start: 1798674895.8240938, length: 0.321444034576416}
+          clock: {start: 1798676428.4576006, length: 0.09692883491516113}
           changes: [{table: *5, row: ["23"], count: 1}, {table: *5, row: ["24"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &15 [13725, 16463, 16811, 23237, 33727, 34235, 34371, 35161, 35819, 36237, 37277, 37339, 38215, 38909, 39875, 40293, 41681, 41777, 42515, 43131, 43965, 44673]
+          ports: &15 [14656, 18040, 27168, 28573, 33031, 33135, 34421, 35713, 36835, 37037, 37495, 37573, 38205, 39711, 40087, 40723, 42569, 42593, 42885, 44463, 46141, 46515]
           delay_queues: []
           has_unread_keys: false
       - plan: &16 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps: &17
-        - {slot: B, statement: *7, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *7, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &18 [{Answered: 0}, {Ended: B}, {Answered: 1}, {Ended: A}]
         trace: &19 [[{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
@@ -360,7 +372,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674896.222377, length: 0.20134925842285156}
+          clock: {start: 1798676428.5617144, length: 0.08166289329528809}
           changes: [{table: *5, row: ["25"], count: 1}, {table: *5, row: ["26"], count: 1}]
           calls: []
           violation: null
@@ -382,7 +394,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674896.7381036, length: 0.24173927307128906}
+            clock: {start: 1798676428.7838836, length: 0.09765911102294922}
             changes: [{table: *5, row: ["29"], count: 1}, {table: *5, row: ["30"], count: 1}]
             calls: []
             violation: null
@@ -403,7 +415,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674896.478723, length: 0.21570444107055664}
+              clock: {start: 1798676428.6706052, length: 0.0988762378692627}
               changes: [{table: *5, row: ["27"], count: 1}, {table: *5, row: ["28"], count: 1}]
               calls: []
               violation: null
@@ -418,7 +430,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /b/note, POST /b/note], false]
+  - operations: [[POST /b/note, POST /b/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -429,11 +441,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &33 [*27, &28 {slot: B, request: POST /b/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &33 [*27, &28 {slot: B, request: POST /b/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674897.0585732, length: 0.18726372718811035}
+          clock: {start: 1798676428.9039984, length: 0.11766219139099121}
           changes: [{table: *5, row: ["31"], count: 1}, {table: *5, row: ["32"], count: 1}]
           calls: []
           violation: null
@@ -452,7 +464,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674897.2844515, length: 0.2841036319732666}
+          clock: {start: 1798676429.0391655, length: 0.11029696464538574}
           changes: [{table: *5, row: ["33"], count: 1}, {table: *5, row: ["34"], count: 1}]
           calls: []
           violation: null
@@ -474,7 +486,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674898.0329335, length: 0.2154242992401123}
+            clock: {start: 1798676429.233158, length: 0.06032967567443848}
             changes: [{table: *5, row: ["37"], count: 1}, {table: *5, row: ["38"], count: 1}]
             calls: []
             violation: null
@@ -495,7 +507,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674897.6373456, length: 0.3576943874359131}
+              clock: {start: 1798676429.1613796, length: 0.06402230262756348}
               changes: [{table: *5, row: ["35"], count: 1}, {table: *5, row: ["36"], count: 1}]
               calls: []
               violation: null
@@ -510,7 +522,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /c/note, POST /c/note], false]
+  - operations: [[POST /c/note, POST /c/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -521,11 +533,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &37 [*34, &35 {slot: B, request: POST /c/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &37 [*34, &35 {slot: B, request: POST /c/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674898.3083162, length: 0.25715041160583496}
+          clock: {start: 1798676429.308864, length: 0.08459091186523438}
           changes: [{table: *5, row: ["39"], count: 1}, {table: *5, row: ["40"], count: 1}]
           calls: []
           violation: null
@@ -544,7 +556,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674898.6147332, length: 0.170759916305542}
+          clock: {start: 1798676429.4020262, length: 0.06322169303894043}
           changes: [{table: *5, row: ["41"], count: 1}, {table: *5, row: ["42"], count: 1}]
           calls: []
           violation: null
@@ -566,7 +578,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674899.120739, length: 0.24228310585021973}
+            clock: {start: 1798676429.5761032, length: 0.08147335052490234}
             changes: [{table: *5, row: ["45"], count: 1}, {table: *5, row: ["46"], count: 1}]
             calls: []
             violation: null
@@ -587,7 +599,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674898.8498616, length: 0.2396700382232666}
+              clock: {start: 1798676429.4773862, length: 0.09065532684326172}
               changes: [{table: *5, row: ["43"], count: 1}, {table: *5, row: ["44"], count: 1}]
               calls: []
               violation: null
@@ -602,7 +614,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /d/note, POST /d/note], false]
+  - operations: [[POST /d/note, POST /d/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -613,11 +625,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &41 [*38, &39 {slot: B, request: POST /d/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &41 [*38, &39 {slot: B, request: POST /d/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674899.4863663, length: 0.22351789474487305}
+          clock: {start: 1798676429.6747193, length: 0.06656217575073242}
           changes: [{table: *5, row: ["47"], count: 1}, {table: *5, row: ["48"], count: 1}]
           calls: []
           violation: null
@@ -636,7 +648,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674899.7396374, length: 0.282930850982666}
+          clock: {start: 1798676429.7489219, length: 0.08074784278869629}
           changes: [{table: *5, row: ["49"], count: 1}, {table: *5, row: ["50"], count: 1}]
           calls: []
           violation: null
@@ -658,7 +670,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674900.4644558, length: 0.3030393123626709}
+            clock: {start: 1798676429.8970325, length: 0.05694723129272461}
             changes: [{table: *5, row: ["53"], count: 1}, {table: *5, row: ["54"], count: 1}]
             calls: []
             violation: null
@@ -679,7 +691,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674900.0897639, length: 0.34024930000305176}
+              clock: {start: 1798676429.8432133, length: 0.04706311225891113}
               changes: [{table: *5, row: ["51"], count: 1}, {table: *5, row: ["52"], count: 1}]
               calls: []
               violation: null
@@ -694,7 +706,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /e/note, POST /e/note], false]
+  - operations: [[POST /e/note, POST /e/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -705,11 +717,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &45 [*42, &43 {slot: B, request: POST /e/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &45 [*42, &43 {slot: B, request: POST /e/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674900.8555548, length: 0.25428295135498047}
+          clock: {start: 1798676429.96609, length: 0.07978439331054688}
           changes: [{table: *5, row: ["55"], count: 1}, {table: *5, row: ["56"], count: 1}]
           calls: []
           violation: null
@@ -728,7 +740,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674901.1529372, length: 0.2995913028717041}
+          clock: {start: 1798676430.0549452, length: 0.06549310684204102}
           changes: [{table: *5, row: ["57"], count: 1}, {table: *5, row: ["58"], count: 1}]
           calls: []
           violation: null
@@ -750,7 +762,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674901.7551131, length: 0.2703886032104492}
+            clock: {start: 1798676430.2001796, length: 0.0663142204284668}
             changes: [{table: *5, row: ["61"], count: 1}, {table: *5, row: ["62"], count: 1}]
             calls: []
             violation: null
@@ -771,7 +783,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674901.479123, length: 0.2417609691619873}
+              clock: {start: 1798676430.1304257, length: 0.059769630432128906}
               changes: [{table: *5, row: ["59"], count: 1}, {table: *5, row: ["60"], count: 1}]
               calls: []
               violation: null
@@ -786,7 +798,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /f/note, POST /f/note], false]
+  - operations: [[POST /f/note, POST /f/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -797,11 +809,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &49 [*46, &47 {slot: B, request: POST /f/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &49 [*46, &47 {slot: B, request: POST /f/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674902.0880508, length: 0.25513529777526855}
+          clock: {start: 1798676430.2833009, length: 0.06777143478393555}
           changes: [{table: *5, row: ["63"], count: 1}, {table: *5, row: ["64"], count: 1}]
           calls: []
           violation: null
@@ -820,7 +832,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674902.3852897, length: 0.2601141929626465}
+          clock: {start: 1798676430.360425, length: 0.09285235404968262}
           changes: [{table: *5, row: ["65"], count: 1}, {table: *5, row: ["66"], count: 1}]
           calls: []
           violation: null
@@ -842,7 +854,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674903.0982313, length: 0.19799447059631348}
+            clock: {start: 1798676430.5388577, length: 0.07358837127685547}
             changes: [{table: *5, row: ["69"], count: 1}, {table: *5, row: ["70"], count: 1}]
             calls: []
             violation: null
@@ -863,7 +875,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674902.7183487, length: 0.34367966651916504}
+              clock: {start: 1798676430.4650152, length: 0.06543207168579102}
               changes: [{table: *5, row: ["67"], count: 1}, {table: *5, row: ["68"], count: 1}]
               calls: []
               violation: null
@@ -878,7 +890,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /g/note, POST /g/note], false]
+  - operations: [[POST /g/note, POST /g/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -889,11 +901,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &53 [*50, &51 {slot: B, request: POST /g/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &53 [*50, &51 {slot: B, request: POST /g/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674903.3712513, length: 0.3024730682373047}
+          clock: {start: 1798676430.630312, length: 0.0942692756652832}
           changes: [{table: *5, row: ["71"], count: 1}, {table: *5, row: ["72"], count: 1}]
           calls: []
           violation: null
@@ -912,7 +924,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674903.7333283, length: 0.26908183097839355}
+          clock: {start: 1798676430.7347844, length: 0.07496023178100586}
           changes: [{table: *5, row: ["73"], count: 1}, {table: *5, row: ["74"], count: 1}]
           calls: []
           violation: null
@@ -934,7 +946,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674904.3887236, length: 0.2607738971710205}
+            clock: {start: 1798676430.9263468, length: 0.07836723327636719}
             changes: [{table: *5, row: ["77"], count: 1}, {table: *5, row: ["78"], count: 1}]
             calls: []
             violation: null
@@ -955,7 +967,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674904.0688968, length: 0.28087520599365234}
+              clock: {start: 1798676430.8217506, length: 0.09539079666137695}
               changes: [{table: *5, row: ["75"], count: 1}, {table: *5, row: ["76"], count: 1}]
               calls: []
               violation: null
@@ -970,7 +982,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /h/note, POST /h/note], false]
+  - operations: [[POST /h/note, POST /h/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -981,11 +993,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &57 [*54, &55 {slot: B, request: POST /h/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &57 [*54, &55 {slot: B, request: POST /h/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674904.7390387, length: 0.29500627517700195}
+          clock: {start: 1798676431.0236027, length: 0.0769355297088623}
           changes: [{table: *5, row: ["79"], count: 1}, {table: *5, row: ["80"], count: 1}]
           calls: []
           violation: null
@@ -1004,7 +1016,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674905.0935476, length: 0.3094601631164551}
+          clock: {start: 1798676431.109069, length: 0.06944680213928223}
           changes: [{table: *5, row: ["81"], count: 1}, {table: *5, row: ["82"], count: 1}]
           calls: []
           violation: null
@@ -1026,7 +1038,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674905.8082716, length: 0.3062162399291992}
+            clock: {start: 1798676431.2830973, length: 0.08118414878845215}
             changes: [{table: *5, row: ["85"], count: 1}, {table: *5, row: ["86"], count: 1}]
             calls: []
             violation: null
@@ -1047,7 +1059,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674905.4641125, length: 0.2932121753692627}
+              clock: {start: 1798676431.1906226, length: 0.08341836929321289}
               changes: [{table: *5, row: ["83"], count: 1}, {table: *5, row: ["84"], count: 1}]
               calls: []
               violation: null
@@ -1062,7 +1074,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /i/note, POST /i/note], false]
+  - operations: [[POST /i/note, POST /i/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -1073,11 +1085,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &61 [*58, &59 {slot: B, request: POST /i/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &61 [*58, &59 {slot: B, request: POST /i/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674906.1983542, length: 0.2866358757019043}
+          clock: {start: 1798676431.3875647, length: 0.0809624195098877}
           changes: [{table: *5, row: ["87"], count: 1}, {table: *5, row: ["88"], count: 1}]
           calls: []
           violation: null
@@ -1096,7 +1108,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674906.5288525, length: 0.2727048397064209}
+          clock: {start: 1798676431.4789002, length: 0.10710430145263672}
           changes: [{table: *5, row: ["89"], count: 1}, {table: *5, row: ["90"], count: 1}]
           calls: []
           violation: null
@@ -1118,7 +1130,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674907.1667972, length: 0.21617841720581055}
+            clock: {start: 1798676431.6878438, length: 0.0795743465423584}
             changes: [{table: *5, row: ["93"], count: 1}, {table: *5, row: ["94"], count: 1}]
             calls: []
             violation: null
@@ -1139,7 +1151,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674906.8604777, length: 0.24312210083007812}
+              clock: {start: 1798676431.5980954, length: 0.0789487361907959}
               changes: [{table: *5, row: ["91"], count: 1}, {table: *5, row: ["92"], count: 1}]
               calls: []
               violation: null
@@ -1154,7 +1166,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /j/note, POST /j/note], false]
+  - operations: [[POST /j/note, POST /j/note], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -1165,11 +1177,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &65 [*62, &63 {slot: B, request: POST /j/note, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &65 [*62, &63 {slot: B, request: POST /j/note, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674907.515559, length: 0.30068063735961914}
+          clock: {start: 1798676431.785595, length: 0.07165741920471191}
           changes: [{table: *5, row: ["95"], count: 1}, {table: *5, row: ["96"], count: 1}]
           calls: []
           violation: null
@@ -1188,7 +1200,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674907.865837, length: 0.3361663818359375}
+          clock: {start: 1798676431.8649113, length: 0.09711599349975586}
           changes: [{table: *5, row: ["97"], count: 1}, {table: *5, row: ["98"], count: 1}]
           calls: []
           violation: null
@@ -1210,7 +1222,7 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674908.572518, length: 0.27268362045288086}
+            clock: {start: 1798676432.0462825, length: 0.05258369445800781}
             changes: [{table: *5, row: ["101"], count: 1}, {table: *5, row: ["102"], count: 1}]
             calls: []
             violation: null
@@ -1231,7 +1243,7 @@ Checked:
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674908.266412, length: 0.26268982887268066}
+              clock: {start: 1798676431.9731054, length: 0.06708002090454102}
               changes: [{table: *5, row: ["100"], count: 1}, {table: *5, row: ["99"], count: 1}]
               calls: []
               violation: null
@@ -1246,7 +1258,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /note_and_count_later, POST /note_and_count_later], false]
+  - operations: [[POST /note_and_count_later, POST /note_and_count_later], false]
     progress: *23
     background_tables: [counters]
     evidence:
@@ -1257,11 +1269,11 @@ Checked:
         events: *25
         trace: *26
         reached: 0
-        exchanges: &71 [*66, &67 {slot: B, request: POST /note_and_count_later, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &69 [*66, &67 {slot: B, request: POST /note_and_count_later, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674908.932013, length: 0.19363069534301758}
+          clock: {start: 1798676432.1151342, length: 0.07449817657470703}
           changes: [{table: *5, row: ["103"], count: 1}, {table: *5, row: ["104"], count: 1}]
           calls: []
           violation: null
@@ -1280,7 +1292,7 @@ Checked:
         endings: *14
         logs: {}
         state:
-          clock: {start: 1798674909.179512, length: 0.18346285820007324}
+          clock: {start: 1798676432.1990774, length: 0.08243465423583984}
           changes: [{table: *5, row: ["105"], count: 1}, {table: *5, row: ["106"], count: 1}]
           calls: []
           violation: null
@@ -1302,12 +1314,8 @@ Checked:
           endings: *14
           logs: {}
           state:
-            clock: {start: 1798674909.7558708, length: 0.3898022174835205}
-            changes:
-            - {table: &70 {name: counters, columns: [*69, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.counters, is_view: false}, row: ["1", "0"], count: -1}
-            - {table: *70, row: ["1", "1"], count: 1}
-            - {table: *5, row: ["109"], count: 1}
-            - {table: *5, row: ["110"], count: 1}
+            clock: {start: 1798676432.372663, length: 0.0705575942993164}
+            changes: [{table: *5, row: ["109"], count: 1}, {table: *5, row: ["110"], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -1323,11 +1331,11 @@ Checked:
             events: *31
             trace: *32
             reached: 1
-            exchanges: *71
+            exchanges: *69
             endings: *14
             logs: {}
             state:
-              clock: {start: 1798674909.3970995, length: 0.33791613578796387}
+              clock: {start: 1798676432.293347, length: 0.0682826042175293}
               changes: [{table: *5, row: ["107"], count: 1}, {table: *5, row: ["108"], count: 1}]
               calls: []
               violation: null

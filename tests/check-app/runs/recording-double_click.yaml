@@ -9,6 +9,7 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
+    unique: {audit: ["1:id"], counters: ["1:name"], orders: ["1:id"], products: ["1:id"], sessions: ["1:token"], uploads: ["1:name"], users: ["1:name"]}
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
@@ -16,7 +17,7 @@ Checked:
   requests:
   - method: POST
     uri: "/login"
-    headers: [[host, !bytes "127.0.0.1:28120"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:24881"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -25,16 +26,16 @@ Checked:
     run:
       plan: &2 {order: [A], pauses: [], swaps_workers: false}
       fault: null
-      steps: [{slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'e413ef961c97b7c30fb4894105d27cc8'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &3 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
+      steps: [{slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'5b4e74f740e1dd7015bfc31ed6bc6393'", "'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
       events: []
       trace: [[{id: &7 {actor: A, label: 1841982713, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]]
       reached: 0
-      exchanges: [&8 {slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+      exchanges: [&8 {slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, is_graphql: false, sets_cookie: true, body: []}]
       endings: {}
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes: [{table: &10 {name: sessions, columns: [{name: token, is_key: true, data_type: "", is_generated: false}, &4 {name: name, is_key: false, data_type: "", is_generated: false}], quoted: public.sessions, is_view: false}, row: [e413ef961c97b7c30fb4894105d27cc8, buyer1], count: 1}]
+        changes: [{table: &10 {name: sessions, columns: [{name: token, is_key: true, data_type: "", is_generated: false}, &4 {name: name, is_key: false, data_type: "", is_generated: false}], quoted: public.sessions, is_view: false}, row: ["5b4e74f740e1dd7015bfc31ed6bc6393", buyer1], count: 1}]
         calls: []
         violation: null
         keys: []
@@ -44,7 +45,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/buy"
-    headers: [[host, !bytes "127.0.0.1:28120"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=e413ef961c97b7c30fb4894105d27cc8'], [content-length, [51, 52]], *1]
+    headers: [[host, !bytes "127.0.0.1:24881"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=5b4e74f740e1dd7015bfc31ed6bc6393'], [content-length, [51, 52]], *1]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -54,11 +55,11 @@ Checked:
       plan: *2
       fault: null
       steps:
-      - &21 {slot: A, statement: &26 {Sql: [[SELECT name FROM sessions WHERE token = $1, ["'e413ef961c97b7c30fb4894105d27cc8'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &27 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &22 {slot: A, statement: &28 {Sql: [[SELECT stock FROM products WHERE id = 1, []]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &38 {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &23 {slot: A, statement: &39 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["4"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &24 {slot: A, statement: &29 {Sql: [[INSERT INTO orders (name) VALUES ($1), ["'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &25 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &21 {slot: A, statement: &26 {Sql: [[SELECT name FROM sessions WHERE token = $1, ["'5b4e74f740e1dd7015bfc31ed6bc6393'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &27 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &22 {slot: A, statement: &28 {Sql: [[SELECT stock FROM products WHERE id = 1, []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &38 {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &23 {slot: A, statement: &39 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["4"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &24 {slot: A, statement: &29 {Sql: [[INSERT INTO orders (name) VALUES ($1), ["'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &25 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace:
       - [{id: &30 {actor: A, label: 4026285081, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]
@@ -67,7 +68,7 @@ Checked:
       - [{id: &33 {actor: A, label: 525263847, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 3]
       - [{id: &34 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 4]
       reached: 0
-      exchanges: [&35 {slot: A, request: POST /buy, status: 201, location: null, is_dropped: false, body: []}]
+      exchanges: [&35 {slot: A, request: POST /buy, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -84,7 +85,7 @@ Checked:
         delay_queues: []
         has_unread_keys: false
   pairs:
-  - cast: [[POST /login, POST /login], false]
+  - operations: [[POST /login, POST /login], false]
     progress: &79 {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -92,35 +93,35 @@ Checked:
       - plan: &20 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'a8e9fb0a02e70026e039f6e0526abd49'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'9633561e1a2b9ae86a432b42b3c19d12'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'282aa65d91646925453d7d8cb8918454'", "'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'629cbf7095d410bb17be8dedfa60bb32'", "'buyer1'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Ended: A}, {Answered: 1}, {Ended: B}]
         trace: [[{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&81 {id: &11 {actor: B, label: 1841982713, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
-        exchanges: &19 [*8, &12 {slot: B, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+        exchanges: &19 [*8, &12 {slot: B, request: POST /login, status: 303, location: "/", is_dropped: false, is_graphql: false, sets_cookie: true, body: []}]
         endings: &13 {A: &9 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *9}
         logs: {}
         state:
-          clock: {start: 1798674795.3437283, length: 0.557870626449585}
+          clock: {start: 1798676345.3773634, length: 0.1945023536682129}
           changes:
           - table: *10
-            row: ["9633561e1a2b9ae86a432b42b3c19d12", buyer1]
+            row: ["282aa65d91646925453d7d8cb8918454", buyer1]
             count: 1
           - table: *10
-            row: [a8e9fb0a02e70026e039f6e0526abd49, buyer1]
+            row: ["629cbf7095d410bb17be8dedfa60bb32", buyer1]
             count: 1
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &14 [18953, 22353, 24766, 25558, 33053, 34859, 34975, 35501, 37571, 38419, 38563, 40425, 40957, 40981, 41291, 41391, 41869, 42663, 43599, 43863, 44357, 46003]
+          ports: &14 [14609, 15305, 20043, 26131, 33647, 33915, 34149, 35469, 36575, 37683, 37789, 38377, 40843, 40933, 41071, 41401, 43737, 44627, 44801, 45765, 46535, 46735]
           delay_queues: []
           has_unread_keys: false
       - plan: &15 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'0dd24a553dcfbd3da63c9aa24cb739ee'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'c739fb0cda5310d4432bb77109b7bc6d'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'ec3cf52d6df5fb13bd29ae99b8c4d560'", "'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'cffd184ac13c315467b1d628d7d90efc'", "'buyer1'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &16 [{Answered: 0}, {Ended: B}, {Answered: 1}, {Ended: A}]
         trace: &17 [&83 [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
@@ -128,13 +129,13 @@ Checked:
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798674795.9909003, length: 0.35155510902404785}
+          clock: {start: 1798676345.5904233, length: 0.17533373832702637}
           changes:
           - table: *10
-            row: ["0dd24a553dcfbd3da63c9aa24cb739ee", buyer1]
+            row: [cffd184ac13c315467b1d628d7d90efc, buyer1]
             count: 1
           - table: *10
-            row: [c739fb0cda5310d4432bb77109b7bc6d, buyer1]
+            row: [ec3cf52d6df5fb13bd29ae99b8c4d560, buyer1]
             count: 1
           calls: []
           violation: null
@@ -149,8 +150,8 @@ Checked:
           plan: *15
           fault: null
           steps:
-          - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'b6c191cde71a2e45291d8b3ebe8ce2a2'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'979b88018655ec411e6691e107fe26fb'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'a9057bd66ed7f41d72dd615cf65791e1'", "'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'1b4756b1ee9ad927be75dfb8afe5dca2'", "'buyer1'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           events: *16
           trace: *17
           reached: 0
@@ -158,13 +159,13 @@ Checked:
           endings: *13
           logs: {}
           state:
-            clock: {start: 1798674796.8063238, length: 0.4391636848449707}
+            clock: {start: 1798676346.0148444, length: 0.08731865882873535}
             changes:
             - table: *10
-              row: ["979b88018655ec411e6691e107fe26fb", buyer1]
+              row: ["1b4756b1ee9ad927be75dfb8afe5dca2", buyer1]
               count: 1
             - table: *10
-              row: [b6c191cde71a2e45291d8b3ebe8ce2a2, buyer1]
+              row: [a9057bd66ed7f41d72dd615cf65791e1, buyer1]
               count: 1
             calls: []
             violation: null
@@ -178,8 +179,8 @@ Checked:
             plan: {order: [A, B], pauses: [*7], swaps_workers: false}
             fault: null
             steps:
-            - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'04e6d989d6d7a297f856d0fb4dbb4583'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'796bc13fb32c6a8a44b63b4093ab55e6'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'f9bdd0ab5aaf3bd2e73267672a319dea'", "'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'73b56b890ce463e2e979ed78cbadd052'", "'buyer1'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Paused: 0}, {Answered: 1}, {Ended: B}, {Answered: 0}, {Ended: A}]
             trace: [[&97 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 1], [{id: *7, position: 0, pauses_before: 1, is_uncontended: true}, 0]]
             reached: 1
@@ -187,13 +188,13 @@ Checked:
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798674796.4075778, length: 0.3176462650299072}
+              clock: {start: 1798676345.808112, length: 0.18294405937194824}
               changes:
               - table: *10
-                row: ["04e6d989d6d7a297f856d0fb4dbb4583", buyer1]
+                row: ["73b56b890ce463e2e979ed78cbadd052", buyer1]
                 count: 1
               - table: *10
-                row: ["796bc13fb32c6a8a44b63b4093ab55e6", buyer1]
+                row: [f9bdd0ab5aaf3bd2e73267672a319dea, buyer1]
                 count: 1
               calls: []
               violation: null
@@ -208,7 +209,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /buy, POST /buy], false]
+  - operations: [[POST /buy, POST /buy], false]
     progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [0, 5]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -221,11 +222,11 @@ Checked:
         - *23
         - *24
         - *25
-        - &57 {slot: B, statement: *26, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *27, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: &40 {Rows: {columns: [stock], first: ["4"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: &41 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["3"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &58 {slot: B, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &59 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &57 {slot: B, statement: *26, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *27, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *28, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &40 {Rows: {columns: [stock], first: ["4"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: &41 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["3"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &58 {slot: B, statement: *29, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &59 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &54 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
         trace: &55
         - &60 [{id: *30, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -239,11 +240,11 @@ Checked:
         - [{id: &45 {actor: B, label: 525263847, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
         - [{id: &46 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
         reached: 0
-        exchanges: &56 [*35, &47 {slot: B, request: POST /buy, status: 201, location: null, is_dropped: false, body: []}]
+        exchanges: &56 [*35, &47 {slot: B, request: POST /buy, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798674797.4146073, length: 0.376720666885376}
+          clock: {start: 1798676346.1424875, length: 0.17653203010559082}
           changes:
           - {table: *36, row: ["3", buyer1], count: 1}
           - {table: *36, row: ["4", buyer1], count: 1}
@@ -259,16 +260,16 @@ Checked:
       - plan: *15
         fault: null
         steps: &49
-        - {slot: B, statement: *26, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *27, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *38, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *39, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &82 {slot: A, statement: *26, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *27, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *40, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *41, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *26, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *27, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *28, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *38, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *39, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *29, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &82 {slot: A, statement: *26, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *27, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *28, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *40, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *41, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *29, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &50 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
         trace: &51
         - [{id: *42, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -286,7 +287,7 @@ Checked:
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798674797.8641975, length: 0.5022037029266357}
+          clock: {start: 1798676346.3401363, length: 0.1567699909210205}
           changes:
           - {table: *36, row: ["5", buyer1], count: 1}
           - {table: *36, row: ["6", buyer1], count: 1}
@@ -312,7 +313,7 @@ Checked:
           endings: *13
           logs: {}
           state:
-            clock: {start: 1798674799.1009197, length: 0.6774401664733887}
+            clock: {start: 1798676346.8381488, length: 0.2671048641204834}
             changes:
             - {table: *36, row: ["10", buyer1], count: 1}
             - {table: *36, row: ["9", buyer1], count: 1}
@@ -336,10 +337,34 @@ Checked:
           endings: *13
           logs: {}
           state:
-            clock: {start: 1798674799.840875, length: 0.39607715606689453}
+            clock: {start: 1798676347.138991, length: 0.19252300262451172}
             changes:
             - {table: *36, row: ["11", buyer1], count: 1}
             - {table: *36, row: ["12", buyer1], count: 1}
+            - *48
+            - *37
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *14
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *20
+          fault: null
+          steps: *53
+          events: *54
+          trace: *55
+          reached: 0
+          exchanges: *56
+          endings: *13
+          logs: {}
+          state:
+            clock: {start: 1798676347.618495, length: 0.19121932983398438}
+            changes:
+            - {table: *36, row: ["13", buyer1], count: 1}
+            - {table: *36, row: ["14", buyer1], count: 1}
             - *48
             - *37
             calls: []
@@ -358,8 +383,8 @@ Checked:
             - *22
             - *23
             - *57
-            - &67 {slot: B, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *38, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &68 {slot: B, statement: *39, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &67 {slot: B, statement: *28, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *38, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &68 {slot: B, statement: *39, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *58
             - *59
             - *24
@@ -381,7 +406,7 @@ Checked:
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798674798.4688995, length: 0.5759553909301758}
+              clock: {start: 1798676346.5330048, length: 0.25431227684020996}
               changes:
               - {table: *36, row: ["7", buyer1], count: 1}
               - {table: *36, row: ["8", buyer1], count: 1}
@@ -406,10 +431,10 @@ Checked:
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798674800.3289177, length: 0.5606534481048584}
+              clock: {start: 1798676347.8430793, length: 0.2145850658416748}
               changes:
-              - {table: *36, row: ["13", buyer1], count: 1}
-              - {table: *36, row: ["14", buyer1], count: 1}
+              - {table: *36, row: ["15", buyer1], count: 1}
+              - {table: *36, row: ["16", buyer1], count: 1}
               - *62
               - *37
               calls: []
@@ -454,10 +479,10 @@ Checked:
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798674801.051651, length: 0.670936107635498}
+              clock: {start: 1798676348.1125581, length: 0.26834917068481445}
               changes:
-              - {table: *36, row: ["15", buyer1], count: 1}
-              - {table: *36, row: ["16", buyer1], count: 1}
+              - {table: *36, row: ["17", buyer1], count: 1}
+              - {table: *36, row: ["18", buyer1], count: 1}
               - *62
               - *37
               calls: []
@@ -481,7 +506,7 @@ Checked:
           traces: [[*31, [&75 {file: shop.py, line: 91, function: sql, is_package: false}, &77 {file: shop.py, line: 254, function: post_buy, is_package: false}, &76 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*32, [*75, &78 {file: shop.py, line: 255, function: post_buy, is_package: false}, *76]]]
           naming_table: [[1062175547, *77], [586979730, *78]]
         fix: {Tried: [{ForUpdate: 1062175547}, {Verified: {schedules: 3, errors: []}}]}
-  - cast: [[POST /buy, POST /login], false]
+  - operations: [[POST /buy, POST /login], false]
     progress: *79
     background_tables: []
     evidence:
@@ -494,7 +519,7 @@ Checked:
         - *23
         - *24
         - *25
-        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'3ffa4e9404521393177bc42d2195d772'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'3248dd5c45c272d9c460fb2155e80f50'", "'buyer1'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
         trace:
         - *60
@@ -508,13 +533,13 @@ Checked:
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798674802.088806, length: 0.8194711208343506}
+          clock: {start: 1798676348.474044, length: 0.16756796836853027}
           changes:
-          - {table: *36, row: ["17", buyer1], count: 1}
+          - {table: *36, row: ["19", buyer1], count: 1}
           - *62
           - *37
           - table: *10
-            row: ["3ffa4e9404521393177bc42d2195d772", buyer1]
+            row: ["3248dd5c45c272d9c460fb2155e80f50", buyer1]
             count: 1
           calls: []
           violation: null
@@ -526,12 +551,12 @@ Checked:
       - plan: *15
         fault: null
         steps:
-        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'25a99dc4ca7c078e4dfa1b9c4a31e778'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'5122608ea292d3260bbbbd9f315ebd41'", "'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *82
-        - &89 {slot: A, statement: *28, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *38, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &90 {slot: A, statement: *39, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &91 {slot: A, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &92 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &89 {slot: A, statement: *28, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *38, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &90 {slot: A, statement: *39, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &91 {slot: A, statement: *29, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &92 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &93 [{Answered: 0}, {Ended: B}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace: &94
         - *83
@@ -545,13 +570,13 @@ Checked:
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798674802.9561956, length: 0.6132063865661621}
+          clock: {start: 1798676348.661831, length: 0.19860005378723145}
           changes:
-          - {table: *36, row: ["18", buyer1], count: 1}
+          - {table: *36, row: ["20", buyer1], count: 1}
           - *62
           - *37
           - table: *10
-            row: ["25a99dc4ca7c078e4dfa1b9c4a31e778", buyer1]
+            row: ["5122608ea292d3260bbbbd9f315ebd41", buyer1]
             count: 1
           calls: []
           violation: null
@@ -566,7 +591,7 @@ Checked:
           plan: *15
           fault: null
           steps:
-          - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'34613a365630c1a98e98c3e49d3b7cad'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'333af1634e0d750aabb3b5a3b6cd926a'", "'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *82
           - *89
           - *90
@@ -579,13 +604,13 @@ Checked:
           endings: *13
           logs: {}
           state:
-            clock: {start: 1798674804.1786609, length: 0.4506385326385498}
+            clock: {start: 1798676349.0829296, length: 0.1559457778930664}
             changes:
-            - {table: *36, row: ["20", buyer1], count: 1}
+            - {table: *36, row: ["22", buyer1], count: 1}
             - *62
             - *37
             - table: *10
-              row: ["34613a365630c1a98e98c3e49d3b7cad", buyer1]
+              row: ["333af1634e0d750aabb3b5a3b6cd926a", buyer1]
               count: 1
             calls: []
             violation: null
@@ -604,7 +629,7 @@ Checked:
             - *23
             - *24
             - *25
-            - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'89e218a88d5bac0cba014e87c1a380b0'", "'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO sessions VALUES ($1, $2)', ["'53a64e011b20b11965eb6a045266eb98'", "'buyer1'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Ended: B}, {Answered: 4}, {Ended: A}]
             trace:
             - *60
@@ -618,13 +643,13 @@ Checked:
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798674803.6710184, length: 0.4075195789337158}
+              clock: {start: 1798676348.886185, length: 0.1680915355682373}
               changes:
-              - {table: *36, row: ["19", buyer1], count: 1}
+              - {table: *36, row: ["21", buyer1], count: 1}
               - *62
               - *37
               - table: *10
-                row: ["89e218a88d5bac0cba014e87c1a380b0", buyer1]
+                row: ["53a64e011b20b11965eb6a045266eb98", buyer1]
                 count: 1
               calls: []
               violation: null

@@ -9,6 +9,7 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
+    unique: {audit: ["1:id"], counters: ["1:name"], orders: ["1:id"], products: ["1:id"], sessions: ["1:token"], uploads: ["1:name"], users: ["1:name"]}
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
@@ -16,7 +17,7 @@ Checked:
   requests:
   - method: POST
     uri: "/login"
-    headers: [[host, !bytes "127.0.0.1:12562"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:12446"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -29,13 +30,13 @@ Checked:
       events: []
       trace: []
       reached: 0
-      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, is_graphql: false, sets_cookie: true, body: []}]
       endings: {}
       logs: {}
       state: &5 {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
   - method: POST
     uri: "/restock"
-    headers: &4 [[host, !bytes "127.0.0.1:12562"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJmNDEyM2I5ZGJjZTAyMGVmZDJjOWFmNTg1OGViM2ZlMiIsICJleHAiOiAxNzk4Njc4NDQ2LjQ4MTMwNDR9.EsNJVmUrbBYy6DtOXmXHZ2sMM5qSsghgqLGR23Jgs0Y'], [content-length, [51, 52]], *1]
+    headers: &4 [[host, !bytes "127.0.0.1:12446"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJjY2ViZDJkNWI0YjIyYWNhNjc1MTNhYzU4ZGVmNWJkZCIsICJleHAiOiAxNzk4Njc5OTczLjU4NDY5MTN9.QFDHlz_0YiVARCwIhZ5J1Zx82PPtzx_d-BDDpeNDuKg'], [content-length, [51, 52]], *1]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -44,11 +45,11 @@ Checked:
     run:
       plan: *2
       fault: null
-      steps: [&6 {slot: A, statement: &7 {Sql: [[UPDATE products SET stock = stock + 10 WHERE id = 1, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &8 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
+      steps: [&6 {slot: A, statement: &7 {Sql: [[UPDATE products SET stock = stock + 10 WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &8 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
       events: []
       trace: [[{id: &9 {actor: A, label: 842425575, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]]
       reached: 0
-      exchanges: [&10 {slot: A, request: POST /restock, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&10 {slot: A, request: POST /restock, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -76,12 +77,12 @@ Checked:
       events: []
       trace: []
       reached: 0
-      exchanges: [{slot: A, request: POST /missing, status: 404, location: null, is_dropped: false, body: []}]
+      exchanges: [{slot: A, request: POST /missing, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state: *5
   pairs:
-  - cast: [[POST /restock, POST /restock], false]
+  - operations: [[POST /restock, POST /restock], false]
     progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -90,28 +91,28 @@ Checked:
         fault: null
         steps: &18
         - *6
-        - {slot: B, statement: *7, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Ended: A}, {Answered: 1}, {Ended: B}]
         trace: [[{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &13 {actor: B, label: 842425575, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
-        exchanges: &19 [*10, &14 {slot: B, request: POST /restock, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &19 [*10, &14 {slot: B, request: POST /restock, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &15 {A: &11 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *11}
         logs: {}
         state:
-          clock: {start: 1798674856.1622617, length: 0.6093564033508301}
+          clock: {start: 1798676379.2296681, length: 0.21112346649169922}
           changes: &16 [{table: *3, row: ["1", "25"], count: 1}, *12]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &17 [13098, 27461, 27615, 28613, 33389, 33697, 34121, 34267, 34551, 35485, 36967, 37939, 39011, 39649, 40117, 40265, 41553, 41769, 43561, 43851, 45205, 45489]
+          ports: &17 [16856, 19728, 23031, 29927, 33057, 33223, 33511, 34709, 35375, 35403, 37203, 37737, 37951, 38231, 39105, 39609, 40033, 41367, 42575, 44725, 45783, 46533]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: *7, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *7, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Ended: B}, {Answered: 1}, {Ended: A}]
         trace: [[{id: *13, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
@@ -119,7 +120,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798674856.8673031, length: 0.6008622646331787}
+          clock: {start: 1798676379.4818845, length: 0.20495271682739258}
           changes: *16
           calls: []
           violation: null
@@ -142,7 +143,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798674857.5814593, length: 0.5621523857116699}
+              clock: {start: 1798676379.7288058, length: 0.1130833625793457}
               changes: *16
               calls: []
               violation: null

@@ -9,6 +9,7 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
+    unique: {audit: ["1:id"], counters: ["1:name"], orders: ["1:id"], products: ["1:id"], sessions: ["1:token"], uploads: ["1:name"], users: ["1:name"]}
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
@@ -16,7 +17,7 @@ Checked:
   requests:
   - method: POST
     uri: "/login"
-    headers: &1 [[host, !bytes "127.0.0.1:15580"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &3 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &1 [[host, !bytes "127.0.0.1:20153"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &3 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -29,7 +30,7 @@ Checked:
       events: []
       trace: []
       reached: 0
-      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, is_graphql: false, sets_cookie: true, body: []}]
       endings: {}
       logs: {}
       state: &13 {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
@@ -44,7 +45,7 @@ Checked:
     run: *2
   - method: POST
     uri: "/reserve"
-    headers: [[host, !bytes "127.0.0.1:15580"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0NGZiNzg3NGZiNDY1NGVlMTlmZTY4MGE5ODVlOTQ2NyIsICJleHAiOiAxNzk4Njc4NDI4LjA1NzQ1NzR9.HDPg5UgCUUnQsNwZ0Fn_DlU_xTADaKsZ5FlDVunpgI0'], [content-length, [51, 52]], *3]
+    headers: [[host, !bytes "127.0.0.1:20153"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICIyMjEyMDVjNDQ4ZTdhNzBlNzQ4ZDk0ZmNkMjdkMjEwMCIsICJleHAiOiAxNzk4Njc5OTU4LjUwNzYzNzN9.vVxqEl-l4UcLRYI8VzvPB4yVqPMfPWjxQmzKTrLYzTs'], [content-length, [51, 52]], *3]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -54,11 +55,11 @@ Checked:
       plan: *4
       fault: null
       steps:
-      - &14 {slot: A, statement: &18 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer1'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &19 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &15 {slot: A, statement: &8 {Sql: [[SELECT stock FROM products WHERE id = 2, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &28 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &16 {slot: A, statement: &29 {Sql: [[UPDATE products SET stock = stock - 1 WHERE id = 2, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &17 {slot: A, statement: &30 {Sql: [[UPDATE users SET reserved = reserved + 1 WHERE name = $1, ["'buyer1'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &9 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &14 {slot: A, statement: &18 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer1'"]]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &19 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &15 {slot: A, statement: &8 {Sql: [[SELECT stock FROM products WHERE id = 2, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &28 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &16 {slot: A, statement: &29 {Sql: [[UPDATE products SET stock = stock - 1 WHERE id = 2, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &17 {slot: A, statement: &30 {Sql: [[UPDATE users SET reserved = reserved + 1 WHERE name = $1, ["'buyer1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &9 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace:
       - &10 [{id: &21 {actor: A, label: 3144987316, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]
@@ -67,7 +68,7 @@ Checked:
       - [{id: &24 {actor: A, label: 915144159, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 3]
       - [&12 {id: &25 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 4]
       reached: 0
-      exchanges: [&26 {slot: A, request: POST /reserve, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&26 {slot: A, request: POST /reserve, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -86,7 +87,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/reserve"
-    headers: [[host, !bytes "127.0.0.1:15580"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIyIiwgImp0aSI6ICJjYTU2NWY3NTQwNzNiNjFkNDEwNDY0M2FiM2E0NzFkNiIsICJleHAiOiAxNzk4Njc4NDI4LjMyNTEzM30.YhkgCFSPsD9uw7m5qG4YBK87MMPOJbvKihZYsHXhkTg'], [content-length, [51, 52]], *3]
+    headers: [[host, !bytes "127.0.0.1:20153"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIyIiwgImp0aSI6ICI5Nzg4Mzk4OGRkMDNlNGE2YWFlOWE4YWJmOTIwMGY5NiIsICJleHAiOiAxNzk4Njc5OTU4Ljc0Nzk1NzJ9.Mit4scJrH1w40cf8wZ3045ALZ4jQk4fht0FBjcEzlsM'], [content-length, [51, 52]], *3]
     body: !bytes 'name=buyer2&password=correct-horse'
     is_partner: true
     has_job: false
@@ -96,18 +97,18 @@ Checked:
       plan: *4
       fault: null
       steps:
-      - {slot: A, statement: &46 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer2'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &47 {Rows: {columns: [name], first: ["'buyer2'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - {slot: A, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &20 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: &46 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer2'"]]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &47 {Rows: {columns: [name], first: ["'buyer2'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &20 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - *9
       events: []
       trace: [*10, *11, [*12, 2]]
       reached: 0
-      exchanges: [&34 {slot: A, request: POST /reserve, status: 409, location: null, is_dropped: false, body: []}]
+      exchanges: [&34 {slot: A, request: POST /reserve, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state: *13
   pairs:
-  - cast: [[POST /reserve, POST /reserve], false]
+  - operations: [[POST /reserve, POST /reserve], false]
     progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [1, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -120,9 +121,9 @@ Checked:
         - *16
         - *17
         - *9
-        - &38 {slot: B, statement: *18, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *19, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &39 {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *20, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &40 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &38 {slot: B, statement: *18, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *19, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &39 {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *20, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &40 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &48 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
         trace: &49
         - &41 [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -134,30 +135,30 @@ Checked:
         - [{id: &32 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &33 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
-        exchanges: &43 [*26, {slot: B, request: POST /reserve, status: 409, location: null, is_dropped: false, body: []}]
+        exchanges: &43 [*26, {slot: B, request: POST /reserve, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &44 {A: &36 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &35 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798674836.9004517, length: 0.5482621192932129}
+          clock: {start: 1798676364.631265, length: 0.26693153381347656}
           changes: *27
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &37 [18964, 22137, 24827, 27620, 33569, 34929, 35131, 36103, 36245, 36925, 36999, 37433, 37589, 37717, 39339, 40467, 40513, 40871, 41097, 41323, 41857, 42177]
+          ports: &37 [12571, 20084, 25191, 27326, 33093, 34695, 35951, 36835, 37885, 37929, 38157, 39517, 39821, 40865, 41035, 42651, 42975, 43863, 44087, 45199, 46165, 46595]
           delay_queues: []
           has_unread_keys: false
       - plan: &50 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: *18, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *19, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &51 {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *28, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &52 {slot: B, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *30, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &53 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &54 {slot: A, statement: *18, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *19, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &55 {slot: A, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *20, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &56 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *18, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *19, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &51 {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *28, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &52 {slot: B, statement: *29, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *30, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &53 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &54 {slot: A, statement: *18, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *19, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &55 {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *20, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &56 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &57 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace: &58
         - [{id: *31, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -169,11 +170,11 @@ Checked:
         - [{id: *22, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: *25, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
-        exchanges: &59 [&73 {slot: B, request: POST /reserve, status: 200, location: null, is_dropped: false, body: []}, *34]
+        exchanges: &59 [&73 {slot: B, request: POST /reserve, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, *34]
         endings: &60 {A: *35, B: *36}
         logs: {}
         state:
-          clock: {start: 1798674837.5316372, length: 0.5981268882751465}
+          clock: {start: 1798676364.9378428, length: 0.3321514129638672}
           changes: *27
           calls: []
           violation: null
@@ -212,7 +213,7 @@ Checked:
             endings: *44
             logs: {}
             state:
-              clock: {start: 1798674838.2446723, length: 0.5527479648590088}
+              clock: {start: 1798676365.326551, length: 0.31957435607910156}
               changes: *27
               calls: []
               violation: null
@@ -227,7 +228,7 @@ Checked:
           has_late_job: false
           count: 3
     follow_ups: []
-  - cast: [[POST /reserve, POST /reserve of buyer 2], false]
+  - operations: [[POST /reserve, POST /reserve of buyer 2], false]
     progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [5, 8]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -240,7 +241,7 @@ Checked:
         - *16
         - *17
         - *9
-        - &65 {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &65 {slot: B, statement: *46, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *39
         - *40
         events: *48
@@ -250,7 +251,7 @@ Checked:
         endings: *44
         logs: {}
         state:
-          clock: {start: 1798674840.2370794, length: 1.1161680221557617}
+          clock: {start: 1798676366.2397313, length: 0.15325164794921875}
           changes: *27
           calls: []
           violation: null
@@ -262,10 +263,10 @@ Checked:
       - plan: *50
         fault: null
         steps: &92
-        - {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *46, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *51
         - *52
-        - {slot: B, statement: &66 {Sql: [[UPDATE users SET reserved = reserved + 1 WHERE name = $1, ["'buyer2'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: &66 {Sql: [[UPDATE users SET reserved = reserved + 1 WHERE name = $1, ["'buyer2'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *53
         - *54
         - *55
@@ -277,7 +278,7 @@ Checked:
         endings: *60
         logs: {}
         state:
-          clock: {start: 1798674841.4167786, length: 0.6193420886993408}
+          clock: {start: 1798676366.4021742, length: 0.07714629173278809}
           changes: &93
           - *61
           - *62
@@ -303,7 +304,7 @@ Checked:
           endings: *44
           logs: {}
           state:
-            clock: {start: 1798674843.6132114, length: 0.7842507362365723}
+            clock: {start: 1798676367.6729078, length: 0.3005192279815674}
             changes: *27
             calls: []
             violation: null
@@ -321,9 +322,9 @@ Checked:
             - *15
             - *16
             - *65
-            - &84 {slot: B, statement: *8, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *28, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &85 {slot: B, statement: *29, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &86 {slot: B, statement: *66, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &84 {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *28, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &85 {slot: B, statement: *29, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &86 {slot: B, statement: *66, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *40
             - *17
             - *9
@@ -344,7 +345,7 @@ Checked:
             endings: &82 {A: *36, B: *36}
             logs: {}
             state:
-              clock: {start: 1798674842.159236, length: 0.943004846572876}
+              clock: {start: 1798676366.4970908, length: 0.31871604919433594}
               changes: &83
               - {table: *6, row: ["2", "-1"], count: 1}
               - *62
@@ -371,7 +372,7 @@ Checked:
             endings: *82
             logs: {}
             state:
-              clock: {start: 1798674844.5530815, length: 1.0514051914215088}
+              clock: {start: 1798676368.003799, length: 0.24932432174682617}
               changes: *83
               calls: []
               violation: null
@@ -390,7 +391,7 @@ Checked:
             endings: *82
             logs: {}
             state:
-              clock: {start: 1798674845.7022069, length: 0.9757905006408691}
+              clock: {start: 1798676368.301655, length: 0.23094940185546875}
               changes: *83
               calls: []
               violation: null
@@ -434,7 +435,7 @@ Checked:
             endings: *82
             logs: {}
             state:
-              clock: {start: 1798674846.8450208, length: 1.1430437564849854}
+              clock: {start: 1798676368.5837362, length: 0.274808406829834}
               changes: *83
               calls: []
               violation: null
@@ -459,7 +460,7 @@ Checked:
           endings: *60
           logs: {}
           state:
-            clock: {start: 1798674852.5817745, length: 0.9395773410797119}
+            clock: {start: 1798676370.8383973, length: 0.3270378112792969}
             changes: *93
             calls: []
             violation: null

@@ -9,14 +9,15 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
+    unique: {audit: ["1:id"], counters: ["1:name"], orders: ["1:id"], products: ["1:id"], sessions: ["1:token"], uploads: ["1:name"], users: ["1:name"]}
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
-  recording: {requests: 6, writing: 5, merged: 1, filtered: 3, checked: [POST /orders/*/cancel], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 6, writing: 5, merged: 0, filtered: 3, checked: &86 [POST /orders/*/cancel, POST /orders/*/cancel (last)], left_out: [], invalid_pairs: 1, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/login"
-    headers: [[host, !bytes "127.0.0.1:20673"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:20557"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -29,13 +30,13 @@ Checked:
       events: []
       trace: []
       reached: 0
-      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, is_graphql: false, sets_cookie: true, body: []}]
       endings: {}
       logs: {}
       state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
   - method: POST
     uri: "/like"
-    headers: &4 [[host, !bytes "127.0.0.1:20673"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI2NWQzZjYwZjQzMzlmNzFhOTM1NWZhZTMwZGFiNmZhMSIsICJleHAiOiAxNzk4Njc4Mzg3LjQzMjg1MDF9.Uk6w4lfftP_YQR20GOToDwkoefSaKDyoOTNZ240XjF0'], [content-length, [51, 52]], *1]
+    headers: &4 [[host, !bytes "127.0.0.1:20557"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI4OTJhZWEwYmQxMGY4ZDMxYzYyYTIwMTE0NDgyNWJlZiIsICJleHAiOiAxNzk4Njc5OTQ4LjQwMDUwMDN9.r4kXDFXt7d0h8bitLB5jvImQ9VrP726lHmpr5MmZa9A'], [content-length, [51, 52]], *1]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -45,12 +46,12 @@ Checked:
       plan: *2
       fault: null
       steps:
-      - {slot: A, statement: {Sql: [[SELECT value FROM counters WHERE name = $1, ["'likes'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [value], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - {slot: A, statement: {Sql: [[UPDATE counters SET value = $1 WHERE name = $2, ["1", "'likes'"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Sql: [[SELECT value FROM counters WHERE name = $1, ["'likes'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [value], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Sql: [[UPDATE counters SET value = $1 WHERE name = $2, ["1", "'likes'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace: [[{id: {actor: A, label: 973577359, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: {actor: A, label: 3908540590, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
       reached: 0
-      exchanges: [{slot: A, request: POST /like, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [{slot: A, request: POST /like, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -75,13 +76,13 @@ Checked:
       plan: *2
       fault: null
       steps:
-      - &6 {slot: A, statement: {Sql: [[INSERT INTO orders (name) VALUES ($1), ["'buyer1'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["1"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &7 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &6 {slot: A, statement: {Sql: [[INSERT INTO orders (name) VALUES ($1), ["'buyer1'"]]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &7 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace: &8 [[{id: {actor: A, label: 525263847, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: {actor: A, label: 196906274, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
       reached: 0
-      exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [49]}]
+      exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [49]}]
       endings: {}
       logs: {}
       state:
@@ -107,12 +108,12 @@ Checked:
       fault: null
       steps:
       - *6
-      - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["2"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - *7
       events: []
       trace: *8
       reached: 0
-      exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [50]}]
+      exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [50]}]
       endings: {}
       logs: {}
       state:
@@ -137,13 +138,13 @@ Checked:
       plan: *2
       fault: null
       steps:
-      - &16 {slot: A, statement: &18 {Sql: [[SELECT units FROM order_lines WHERE order_id = $1, ["1"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &13 {Rows: {columns: [units], first: ["2"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &17 {slot: A, statement: &24 {Sql: [[DELETE FROM orders WHERE id = $1, ["1"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &14 {slot: A, statement: &25 {Sql: [[UPDATE products SET stock = stock + $1 WHERE id = 1, ["2"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &16 {slot: A, statement: &18 {Sql: [[SELECT units FROM order_lines WHERE order_id = $1, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &13 {Rows: {columns: [units], first: ["2"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &17 {slot: A, statement: &24 {Sql: [[DELETE FROM orders WHERE id = $1, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &14 {slot: A, statement: &25 {Sql: [[UPDATE products SET stock = stock + $1 WHERE id = 1, ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace: &15 [[{id: &19 {actor: A, label: 2317370929, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &20 {actor: A, label: 2896341151, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: &21 {actor: A, label: 842425575, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
       reached: 0
-      exchanges: [&22 {slot: A, request: POST /orders/1/cancel, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&22 {slot: A, request: POST /orders/1/cancel, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -172,21 +173,21 @@ Checked:
       plan: *2
       fault: null
       steps:
-      - {slot: A, statement: {Sql: [[SELECT units FROM order_lines WHERE order_id = $1, ["2"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - {slot: A, statement: {Sql: [[DELETE FROM orders WHERE id = $1, ["2"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &60 {slot: A, statement: &62 {Sql: [[SELECT units FROM order_lines WHERE order_id = $1, ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &61 {slot: A, statement: &66 {Sql: [[DELETE FROM orders WHERE id = $1, ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - *14
       events: []
       trace: *15
       reached: 0
-      exchanges: [{slot: A, request: POST /orders/2/cancel, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&63 {slot: A, request: POST /orders/2/cancel, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes:
-        - {table: *9, row: ["2", "2"], count: -1}
-        - {table: *10, row: ["2", buyer1], count: -1}
-        - {table: *12, row: ["1", "7"], count: -1}
+        changes: &64
+        - &79 {table: *9, row: ["2", "2"], count: -1}
+        - &80 {table: *10, row: ["2", buyer1], count: -1}
+        - &81 {table: *12, row: ["1", "7"], count: -1}
         - &47 {table: *12, row: ["1", "9"], count: 1}
         calls: []
         violation: null
@@ -196,8 +197,8 @@ Checked:
         delay_queues: []
         has_unread_keys: false
   pairs:
-  - cast: [[POST /orders/*/cancel, POST /orders/*/cancel], false]
-    progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+  - operations: [[POST /orders/*/cancel, POST /orders/*/cancel], false]
+    progress: &59 {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
@@ -207,38 +208,38 @@ Checked:
         - *16
         - *17
         - *14
-        - {slot: B, statement: *18, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: &26 {Rows: {columns: [units], first: [], count: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *18, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &26 {Rows: {columns: [units], first: [], count: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &37 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Ended: B}]
-        trace: &38 [&32 [{id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 0], &33 [{id: *20, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 2], [{id: &27 {actor: B, label: 2317370929, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        trace: &38 [&32 [{id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 0], &33 [{id: *20, position: 0, pauses_before: 0, is_uncontended: false}, 1], &89 [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 2], &90 [{id: &27 {actor: B, label: 2317370929, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
-        exchanges: &34 [*22, {slot: B, request: POST /orders/1/cancel, status: 404, location: null, is_dropped: false, body: []}]
+        exchanges: &34 [*22, {slot: B, request: POST /orders/1/cancel, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &35 {A: &29 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &28 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798674796.3350039, length: 0.3005070686340332}
+          clock: {start: 1798676354.458588, length: 0.13040423393249512}
           changes: *23
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &30 [14603, 16359, 21704, 26166, 33525, 36087, 36929, 36945, 37113, 38873, 39091, 39543, 39829, 40483, 40705, 41137, 41435, 41781, 42767, 43027, 43787, 45991]
+          ports: &30 [17589, 25903, 27548, 28517, 32861, 33489, 33971, 35061, 36169, 36583, 37143, 37577, 38267, 38633, 39725, 40103, 40841, 42131, 42277, 42539, 44049, 44193]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: [], swaps_workers: false}
+      - plan: &65 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: *18, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *24, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *25, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *18, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *26, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Ended: A}]
-        trace: [[{id: *27, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &40 {actor: B, label: 2896341151, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &41 {actor: B, label: 842425575, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2], [{id: *19, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        - {slot: B, statement: *18, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *24, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &67 {slot: B, statement: *25, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *18, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *26, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &68 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Ended: A}]
+        trace: &69 [&93 [{id: *27, position: 0, pauses_before: 0, is_uncontended: false}, 0], &94 [{id: &40 {actor: B, label: 2896341151, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], &95 [{id: &41 {actor: B, label: 842425575, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2], &96 [{id: *19, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
-        exchanges: [&43 {slot: B, request: POST /orders/1/cancel, status: 200, location: null, is_dropped: false, body: []}, {slot: A, request: POST /orders/1/cancel, status: 404, location: null, is_dropped: false, body: []}]
-        endings: {A: *28, B: *29}
+        exchanges: [&43 {slot: B, request: POST /orders/1/cancel, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: POST /orders/1/cancel, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &70 {A: *28, B: *29}
         logs: {}
         state:
-          clock: {start: 1798674796.7357883, length: 0.4216921329498291}
+          clock: {start: 1798676354.634835, length: 0.1103811264038086}
           changes: *23
           calls: []
           violation: null
@@ -251,17 +252,17 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*21], swaps_workers: false}
+            plan: &71 {order: [A, B], pauses: [*21], swaps_workers: false}
             fault: null
             steps: *31
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: [*32, *33, [&39 {id: *27, position: 1, pauses_before: 1, is_uncontended: false}, 3], [&42 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
+            events: &73 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace: &74 [*32, *33, &99 [&39 {id: *27, position: 1, pauses_before: 1, is_uncontended: false}, 3], &102 [&42 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
             reached: 1
             exchanges: *34
             endings: *35
             logs: {}
             state:
-              clock: {start: 1798674797.2512066, length: 0.6857485771179199}
+              clock: {start: 1798676354.7609975, length: 0.14934778213500977}
               changes: *23
               calls: []
               violation: null
@@ -286,7 +287,7 @@ Checked:
           endings: *35
           logs: {}
           state:
-            clock: {start: 1798674798.7096334, length: 0.45218777656555176}
+            clock: {start: 1798676355.8426008, length: 0.17052793502807617}
             changes: *23
             calls: []
             violation: null
@@ -301,17 +302,17 @@ Checked:
             fault: null
             steps: &49
             - *16
-            - {slot: A, statement: *24, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *18, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *24, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *25, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *24, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &76 {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *18, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *24, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &77 {slot: B, statement: *25, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *14
             events: &50 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
             trace: &51
             - *32
             - [*39, 2]
-            - [{id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&100 {id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&101 {id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *20, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - [*42, 5]
             reached: 1
@@ -319,7 +320,7 @@ Checked:
             endings: &53 {A: *29, B: *29}
             logs: {}
             state:
-              clock: {start: 1798674798.0370657, length: 0.5881476402282715}
+              clock: {start: 1798676354.9605575, length: 0.21618223190307617}
               changes: &54
               - *44
               - *45
@@ -344,7 +345,7 @@ Checked:
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798674799.262, length: 0.437152624130249}
+              clock: {start: 1798676356.0387454, length: 0.18593883514404297}
               changes: *54
               calls: []
               violation: null
@@ -363,7 +364,7 @@ Checked:
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798674799.7613933, length: 0.34232020378112793}
+              clock: {start: 1798676356.2597656, length: 0.10286569595336914}
               changes: *54
               calls: []
               violation: null
@@ -375,7 +376,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups:
+    follow_ups: &85
     - - race
       - 2
       - window_end: null
@@ -384,6 +385,320 @@ Checked:
           traces: [[*19, [&55 {file: shop.py, line: 91, function: sql, is_package: false}, &57 {file: shop.py, line: 279, function: post_cancel, is_package: false}, &56 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*20, [*55, &58 {file: shop.py, line: 282, function: post_cancel, is_package: false}, *56]]]
           naming_table: [[2317370929, *57], [2896341151, *58]]
         fix: Untried
+  - operations: [[POST /orders/*/cancel (last), POST /orders/*/cancel (last)], false]
+    progress: *59
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *36
+        fault: null
+        steps: &72
+        - *60
+        - *61
+        - *14
+        - {slot: B, statement: *62, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *26, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: *37
+        trace: *38
+        reached: 0
+        exchanges: &75 [*63, {slot: B, request: POST /orders/2/cancel, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: *35
+        logs: {}
+        state:
+          clock: {start: 1798676356.6033986, length: 0.15046429634094238}
+          changes: *64
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *30
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *65
+        fault: null
+        steps:
+        - &91 {slot: B, statement: *62, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &92 {slot: B, statement: *66, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *67
+        - {slot: A, statement: *62, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *26, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: *68
+        trace: *69
+        reached: 0
+        exchanges: [&78 {slot: B, request: POST /orders/2/cancel, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: POST /orders/2/cancel, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: *70
+        logs: {}
+        state:
+          clock: {start: 1798676356.7857647, length: 0.30985260009765625}
+          changes: *64
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *30
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Schedule:
+          run:
+            plan: *71
+            fault: null
+            steps: *72
+            events: *73
+            trace: *74
+            reached: 1
+            exchanges: *75
+            endings: *35
+            logs: {}
+            state:
+              clock: {start: 1798676357.1620307, length: 0.2181682586669922}
+              changes: *64
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *30
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Reference:
+          plan: *36
+          fault: null
+          steps: *72
+          events: *37
+          trace: *38
+          reached: 0
+          exchanges: *75
+          endings: *35
+          logs: {}
+          state:
+            clock: {start: 1798676358.0218153, length: 0.19571995735168457}
+            changes: *64
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *30
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: *48
+            fault: null
+            steps: &82
+            - *60
+            - {slot: A, statement: *66, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *76, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &87 {slot: B, statement: *62, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &88 {slot: B, statement: *66, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *77
+            - *14
+            events: *50
+            trace: *51
+            reached: 1
+            exchanges: &83 [*63, *78]
+            endings: *53
+            logs: {}
+            state:
+              clock: {start: 1798676357.4134414, length: 0.2639455795288086}
+              changes: &84
+              - *79
+              - *80
+              - {table: *12, row: ["1", "11"], count: 1}
+              - *81
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *30
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays:
+          - plan: *48
+            fault: null
+            steps: *82
+            events: *50
+            trace: *51
+            reached: 1
+            exchanges: *83
+            endings: *53
+            logs: {}
+            state:
+              clock: {start: 1798676358.2807877, length: 0.27244138717651367}
+              changes: *84
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *30
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *48
+            fault: null
+            steps: *82
+            events: *50
+            trace: *51
+            reached: 1
+            exchanges: *83
+            endings: *53
+            logs: {}
+            state:
+              clock: {start: 1798676358.592072, length: 0.2654247283935547}
+              changes: *84
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *30
+              delay_queues: []
+              has_unread_keys: false
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: *85
+  - operations: [*86, false]
+    progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [1, 6]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *36
+        fault: null
+        steps: &98
+        - *16
+        - *17
+        - *14
+        - *87
+        - *88
+        - *77
+        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace:
+        - *32
+        - *33
+        - *89
+        - *90
+        - [{id: *40, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *41, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        reached: 0
+        exchanges: &103 [*22, *78]
+        endings: *53
+        logs: {}
+        state:
+          clock: {start: 1798676359.63832, length: 0.2564198970794678}
+          changes: &97
+          - *44
+          - *79
+          - *45
+          - *80
+          - *46
+          - *47
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *30
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *65
+        fault: null
+        steps: &104
+        - *91
+        - *92
+        - *67
+        - {slot: A, statement: *18, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *24, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *25, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace:
+        - *93
+        - *94
+        - *95
+        - *96
+        - [{id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *21, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        reached: 0
+        exchanges: &105 [*78, *22]
+        endings: *53
+        logs: {}
+        state:
+          clock: {start: 1798676359.942283, length: 0.25432753562927246}
+          changes: *97
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *30
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Schedule:
+          run:
+            plan: *71
+            fault: null
+            steps: *98
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace:
+            - *32
+            - *33
+            - *99
+            - [*100, 4]
+            - [*101, 5]
+            - *102
+            reached: 1
+            exchanges: *103
+            endings: *53
+            logs: {}
+            state:
+              clock: {start: 1798676360.2482426, length: 0.2865471839904785}
+              changes: *97
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *30
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 2
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*41], swaps_workers: false}
+            fault: null
+            steps: *104
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 2}, {Ended: B}]
+            trace:
+            - *93
+            - *94
+            - [{id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *41, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            reached: 1
+            exchanges: *105
+            endings: *53
+            logs: {}
+            state:
+              clock: {start: 1798676360.8938706, length: 0.2348499298095703}
+              changes: *97
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *30
+              delay_queues: []
+              has_unread_keys: false
+          number: 3
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: []
   unchecked: []
   independent: []
   aborted: null

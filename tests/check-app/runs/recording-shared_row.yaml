@@ -9,6 +9,7 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
+    unique: {audit: ["1:id"], counters: ["1:name"], orders: ["1:id"], products: ["1:id"], sessions: ["1:token"], uploads: ["1:name"], users: ["1:name"]}
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
@@ -16,7 +17,7 @@ Checked:
   requests:
   - method: POST
     uri: "/login"
-    headers: [[host, !bytes "127.0.0.1:17849"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:17714"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -29,13 +30,13 @@ Checked:
       events: []
       trace: []
       reached: 0
-      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, body: []}]
+      exchanges: [{slot: A, request: POST /login, status: 303, location: "/", is_dropped: false, is_graphql: false, sets_cookie: true, body: []}]
       endings: {}
       logs: {}
       state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
   - method: POST
     uri: "/restock"
-    headers: &4 [[host, !bytes "127.0.0.1:17849"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJmZDg0MDZkYWIwZjZmYmYyYTYzOTAzOTdhNTQxYTkwZiIsICJleHAiOiAxNzk4Njc4Mzg3LjM2MTE1fQ.jdU4rEnjwdmzU8eK0XDUhgodlMFZqXllCwQGBHwISyg'], [content-length, [51, 52]], *1]
+    headers: &4 [[host, !bytes "127.0.0.1:17714"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICIzYWI2NWVkNmFlZTlkNzdjM2M2ZjcxZmM4NTVjMjlkNiIsICJleHAiOiAxNzk4Njc5OTUyLjY3OTMzMzR9.9wNOYK_Q3GdU4BAyZv4dzQikvC-X5B_pUjk48mAryM8'], [content-length, [51, 52]], *1]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -44,11 +45,11 @@ Checked:
     run:
       plan: *2
       fault: null
-      steps: [&9 {slot: A, statement: &10 {Sql: [[UPDATE products SET stock = stock + 10 WHERE id = 1, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
+      steps: [&9 {slot: A, statement: &10 {Sql: [[UPDATE products SET stock = stock + 10 WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}]
       events: []
       trace: [[{id: &11 {actor: A, label: 842425575, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0]]
       reached: 0
-      exchanges: [&12 {slot: A, request: POST /restock, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&12 {slot: A, request: POST /restock, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -73,13 +74,13 @@ Checked:
       plan: *2
       fault: null
       steps:
-      - &23 {slot: A, statement: &24 {Sql: [[INSERT INTO orders (name) VALUES ($1), ["'buyer1'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["1"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &7 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &23 {slot: A, statement: &24 {Sql: [[INSERT INTO orders (name) VALUES ($1), ["'buyer1'"]]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &7 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace: [[{id: &25 {actor: A, label: 525263847, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &26 {actor: A, label: 196906274, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [&8 {id: &27 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
       reached: 0
-      exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [49]}]
+      exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [49]}]
       endings: {}
       logs: {}
       state:
@@ -104,14 +105,14 @@ Checked:
       plan: *2
       fault: null
       steps:
-      - &43 {slot: A, statement: &46 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer1'"]]]}, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &47 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &44 {slot: A, statement: &48 {Sql: [[SELECT stock FROM products WHERE id = 1, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: &56 {Rows: {columns: [stock], first: ["15"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &45 {slot: A, statement: &57 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["14"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &43 {slot: A, statement: &46 {Sql: [[SELECT name FROM users WHERE name = $1 FOR UPDATE, ["'buyer1'"]]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &47 {Rows: {columns: [name], first: ["'buyer1'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &44 {slot: A, statement: &48 {Sql: [[SELECT stock FROM products WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &56 {Rows: {columns: [stock], first: ["15"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &45 {slot: A, statement: &57 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["14"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - *7
       events: []
       trace: [[{id: &49 {actor: A, label: 3144987316, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &50 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: &51 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2], [*8, 3]]
       reached: 0
-      exchanges: [&54 {slot: A, request: POST /take, status: 200, location: null, is_dropped: false, body: []}]
+      exchanges: [&54 {slot: A, request: POST /take, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
@@ -125,7 +126,7 @@ Checked:
         delay_queues: []
         has_unread_keys: false
   pairs:
-  - cast: [[POST /restock, POST /restock], false]
+  - operations: [[POST /restock, POST /restock], false]
     progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -134,28 +135,28 @@ Checked:
         fault: null
         steps: &20
         - *9
-        - &75 {slot: B, statement: *10, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &75 {slot: B, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Ended: A}, {Answered: 1}, {Ended: B}]
         trace: [&108 [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&78 {id: &15 {actor: B, label: 842425575, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
-        exchanges: &21 [*12, &16 {slot: B, request: POST /restock, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &21 [*12, &16 {slot: B, request: POST /restock, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &17 {A: &13 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *13}
         logs: {}
         state:
-          clock: {start: 1798674794.924697, length: 0.44793009757995605}
+          clock: {start: 1798676358.0993254, length: 0.14015579223632812}
           changes: &18 [{table: *3, row: ["1", "25"], count: 1}, *14]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &19 [16075, 18236, 23269, 24824, 34367, 35303, 36309, 37545, 37795, 38199, 38405, 38491, 38543, 38981, 39045, 39311, 39681, 40453, 41955, 42195, 44101, 46829]
+          ports: &19 [12768, 15136, 18643, 24956, 34135, 34983, 35833, 36469, 38051, 38777, 39111, 40887, 41815, 42141, 42173, 42613, 43675, 43879, 45187, 45325, 45443, 46485]
           delay_queues: []
           has_unread_keys: false
       - plan: &30 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &79 {slot: B, statement: *10, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &114 {slot: A, statement: *10, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &79 {slot: B, statement: *10, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &114 {slot: A, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Ended: B}, {Answered: 1}, {Ended: A}]
         trace: [&80 [{id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&119 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
@@ -163,7 +164,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674795.4559407, length: 0.37022948265075684}
+          clock: {start: 1798676358.2745855, length: 0.23887205123901367}
           changes: *18
           calls: []
           violation: null
@@ -186,7 +187,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674795.9099395, length: 0.3632321357727051}
+              clock: {start: 1798676358.5661032, length: 0.2518923282623291}
               changes: *18
               calls: []
               violation: null
@@ -201,7 +202,7 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[POST /orders, POST /orders], false]
+  - operations: [[POST /orders, POST /orders], false]
     progress: {coverage: {run: [2, 1], missed: [0, 0], pending: [0, 3]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -210,11 +211,11 @@ Checked:
         fault: null
         steps:
         - *23
-        - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["3"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["3"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *7
-        - &40 {slot: B, statement: *24, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["4"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &41 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &40 {slot: B, statement: *24, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["4"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &41 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
         trace:
         - &42 [{id: *25, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -224,11 +225,11 @@ Checked:
         - [{id: &32 {actor: B, label: 196906274, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [&53 {id: &33 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [51]}, {slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, body: [52]}]
+        exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [51]}, {slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [52]}]
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674796.449406, length: 0.5957283973693848}
+          clock: {start: 1798676358.8825467, length: 0.34667325019836426}
           changes:
           - {table: *28, row: ["3", "2"], count: 1}
           - {table: *28, row: ["4", "2"], count: 1}
@@ -244,12 +245,12 @@ Checked:
       - plan: *30
         fault: null
         steps:
-        - &34 {slot: B, statement: *24, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["5"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &35 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &36 {slot: A, statement: *24, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["6"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &37 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &34 {slot: B, statement: *24, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["5"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &36 {slot: A, statement: *24, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["6"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &37 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &38 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace: &39
         - [{id: *31, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -259,11 +260,11 @@ Checked:
         - [{id: *26, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [&64 {id: *27, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: [{slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, body: [53]}, {slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [54]}]
+        exchanges: [{slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [53]}, {slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [54]}]
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674797.1057203, length: 0.419724702835083}
+          clock: {start: 1798676359.249766, length: 0.19043803215026855}
           changes:
           - {table: *28, row: ["5", "2"], count: 1}
           - {table: *28, row: ["6", "2"], count: 1}
@@ -283,19 +284,19 @@ Checked:
           fault: null
           steps:
           - *34
-          - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["9"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["9"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *35
           - *36
-          - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["10"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["10"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *37
           events: *38
           trace: *39
           reached: 0
-          exchanges: [{slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, body: [57]}, {slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [49, 48]}]
+          exchanges: [{slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [57]}, {slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [49, 48]}]
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798674798.0031977, length: 0.6261289119720459}
+            clock: {start: 1798676359.7793343, length: 0.30453014373779297}
             changes:
             - {table: *28, row: ["10", "2"], count: 1}
             - {table: *28, row: ["9", "2"], count: 1}
@@ -314,9 +315,9 @@ Checked:
             fault: null
             steps:
             - *23
-            - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["7"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["7"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *40
-            - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["8"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO order_lines VALUES ($1, 2)', ["8"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *41
             - *7
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
@@ -328,11 +329,11 @@ Checked:
             - [{id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - [&72 {id: *27, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
-            exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, body: [55]}, {slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, body: [56]}]
+            exchanges: [{slot: A, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [55]}, {slot: B, request: POST /orders, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [56]}]
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674797.6308901, length: 0.31070756912231445}
+              clock: {start: 1798676359.4762821, length: 0.2615649700164795}
               changes:
               - {table: *28, row: ["7", "2"], count: 1}
               - {table: *28, row: ["8", "2"], count: 1}
@@ -351,7 +352,7 @@ Checked:
           has_late_job: false
           count: 3
     follow_ups: []
-  - cast: [[POST /take, POST /take], false]
+  - operations: [[POST /take, POST /take], false]
     progress: &74 {coverage: {run: [3, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
@@ -363,9 +364,9 @@ Checked:
         - *44
         - *45
         - *7
-        - &67 {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &68 {slot: B, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: &58 {Rows: {columns: [stock], first: ["14"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &69 {slot: B, statement: &59 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["13"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &67 {slot: B, statement: *46, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &68 {slot: B, statement: *48, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &58 {Rows: {columns: [stock], first: ["14"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &69 {slot: B, statement: &59 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["13"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *41
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
         trace:
@@ -378,11 +379,11 @@ Checked:
         - [&111 {id: &62 {actor: B, label: 586979730, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [*53, 7]
         reached: 0
-        exchanges: &73 [*54, &65 {slot: B, request: POST /take, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &73 [*54, &65 {slot: B, request: POST /take, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674799.460983, length: 0.8113553524017334}
+          clock: {start: 1798676360.4844198, length: 0.2529423236846924}
           changes: &66 [{table: *3, row: ["1", "13"], count: 1}, *55]
           calls: []
           violation: null
@@ -394,13 +395,13 @@ Checked:
       - plan: *30
         fault: null
         steps:
-        - &113 {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &138 {slot: B, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *56, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &139 {slot: B, statement: *57, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &113 {slot: B, statement: *46, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &138 {slot: B, statement: *48, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *56, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &139 {slot: B, statement: *57, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *35
-        - {slot: A, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *58, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *59, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *46, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *48, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *58, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *59, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *37
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace:
@@ -417,7 +418,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674800.336955, length: 0.4909694194793701}
+          clock: {start: 1798676360.7612958, length: 0.31470775604248047}
           changes: *66
           calls: []
           violation: null
@@ -456,7 +457,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674800.9303067, length: 0.47095370292663574}
+              clock: {start: 1798676361.1361854, length: 0.30750417709350586}
               changes: *66
               calls: []
               violation: null
@@ -471,7 +472,7 @@ Checked:
           has_late_job: false
           count: 3
     follow_ups: []
-  - cast: [[POST /take, POST /restock], false]
+  - operations: [[POST /take, POST /restock], false]
     progress: *74
     background_tables: []
     evidence:
@@ -496,7 +497,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674804.6407294, length: 0.6535935401916504}
+          clock: {start: 1798676362.4260414, length: 0.2341442108154297}
           changes: &84 [*55, {table: *3, row: ["1", "24"], count: 1}]
           calls: []
           violation: null
@@ -509,10 +510,10 @@ Checked:
         fault: null
         steps: &85
         - *79
-        - {slot: A, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: &101 {Rows: {columns: [stock], first: ["25"], count: 1}}, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: &102 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["24"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *46, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *48, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &101 {Rows: {columns: [stock], first: ["25"], count: 1}}, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: &102 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["24"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &86 [{Answered: 0}, {Ended: B}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}]
         trace: &87
         - *80
@@ -525,7 +526,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674805.3727162, length: 0.6880886554718018}
+          clock: {start: 1798676362.6892884, length: 0.20923447608947754}
           changes: *84
           calls: []
           violation: null
@@ -547,7 +548,7 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798674806.8958478, length: 0.7480323314666748}
+            clock: {start: 1798676363.2213793, length: 0.23121047019958496}
             changes: *84
             calls: []
             violation: null
@@ -567,7 +568,27 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798674807.7407532, length: 0.7123868465423584}
+            clock: {start: 1798676363.4877322, length: 0.22660589218139648}
+            changes: *84
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *22
+          fault: null
+          steps: *89
+          events: *90
+          trace: *91
+          reached: 0
+          exchanges: *92
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798676364.0078263, length: 0.1936635971069336}
             changes: *84
             calls: []
             violation: null
@@ -598,7 +619,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674806.1502116, length: 0.6448864936828613}
+              clock: {start: 1798676362.9496682, length: 0.22709965705871582}
               changes: *97
               calls: []
               violation: null
@@ -619,7 +640,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674808.540879, length: 0.763500452041626}
+              clock: {start: 1798676364.2536066, length: 0.19437336921691895}
               changes: *97
               calls: []
               violation: null
@@ -648,7 +669,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674809.4125686, length: 0.6448996067047119}
+              clock: {start: 1798676364.5025177, length: 0.23587298393249512}
               changes: *84
               calls: []
               violation: null
@@ -668,9 +689,9 @@ Checked:
             fault: null
             steps:
             - *43
-            - {slot: A, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *101, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *48, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *101, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *75
-            - {slot: A, statement: *102, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *102, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *7
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}]
             trace:
@@ -684,7 +705,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674816.1766138, length: 0.6286256313323975}
+              clock: {start: 1798676367.3084736, length: 0.189497709274292}
               changes: *84
               calls: []
               violation: null
@@ -707,7 +728,7 @@ Checked:
           traces: [[*50, &142 [&104 {file: shop.py, line: 91, function: sql, is_package: false}, &106 {file: shop.py, line: 294, function: post_take, is_package: false}, &105 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*51, &143 [*104, &107 {file: shop.py, line: 295, function: post_take, is_package: false}, *105]]]
           naming_table: &144 [[1062175547, *106], [586979730, *107]]
         fix: {Tried: [{ForUpdate: 1062175547}, {Verified: {schedules: 3, errors: []}}]}
-  - cast: [[POST /restock, POST /take], false]
+  - operations: [[POST /restock, POST /take], false]
     progress: *74
     background_tables: []
     evidence:
@@ -716,10 +737,10 @@ Checked:
         fault: null
         steps: &121
         - *9
-        - {slot: B, statement: *46, preamble: [BEGIN], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *56, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *57, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *46, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *48, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *56, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *57, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &122 [{Answered: 0}, {Ended: A}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
         trace: &123
         - *108
@@ -732,7 +753,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674810.5653381, length: 0.6164426803588867}
+          clock: {start: 1798676364.9301562, length: 0.21313691139221191}
           changes: &120 [*112, *14]
           calls: []
           violation: null
@@ -745,8 +766,8 @@ Checked:
         fault: null
         steps: &125
         - *113
-        - &129 {slot: B, statement: *48, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &130 {slot: B, statement: {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["4"]]]}, preamble: [], settings: 14696116356525727064, session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &129 {slot: B, statement: *48, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &130 {slot: B, statement: {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["4"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *35
         - *114
         events: &126 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Ended: A}]
@@ -761,7 +782,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798674811.2749805, length: 0.6547520160675049}
+          clock: {start: 1798676365.157849, length: 0.25487709045410156}
           changes: *120
           calls: []
           violation: null
@@ -783,7 +804,7 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798674812.6762464, length: 0.8428878784179688}
+            clock: {start: 1798676365.7456548, length: 0.25012683868408203}
             changes: *120
             calls: []
             violation: null
@@ -803,7 +824,27 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798674813.6934936, length: 0.6922512054443359}
+            clock: {start: 1798676366.0314636, length: 0.20662498474121094}
+            changes: *120
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *22
+          fault: null
+          steps: *121
+          events: *122
+          trace: *123
+          reached: 0
+          exchanges: *124
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798676366.4686916, length: 0.2651712894439697}
             changes: *120
             calls: []
             violation: null
@@ -834,7 +875,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674812.008592, length: 0.5566072463989258}
+              clock: {start: 1798676365.44399, length: 0.27376222610473633}
               changes: &135 [{table: *3, row: ["1", "4"], count: 1}, *14]
               calls: []
               violation: null
@@ -855,7 +896,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674814.5030277, length: 0.5837142467498779}
+              clock: {start: 1798676366.804847, length: 0.22300291061401367}
               changes: *135
               calls: []
               violation: null
@@ -884,7 +925,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674815.176989, length: 0.8325300216674805}
+              clock: {start: 1798676367.073963, length: 0.1849963665008545}
               changes: *120
               calls: []
               violation: null
@@ -920,7 +961,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798674817.0526686, length: 0.5006487369537354}
+              clock: {start: 1798676367.5405216, length: 0.2049400806427002}
               changes: *120
               calls: []
               violation: null

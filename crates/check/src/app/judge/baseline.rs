@@ -119,7 +119,7 @@ impl<'a> Baseline<'a> {
         let is_new = self.references.add(&plan, &run.outcome);
         match self.serial.iter().find(|first| first.plan == run.plan) {
             Some(first) if is_new && first.outcome.succeeded != run.outcome.succeeded => {
-                self.deviating.push(run)
+                self.deviating.push(run);
             }
             Some(first) => {
                 self.sends_no_time |=

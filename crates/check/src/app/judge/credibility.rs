@@ -60,15 +60,18 @@ fn reuses_generated_key(baseline: &Baseline<'_>, run: &Run, role: Role) -> bool 
             .any(|key| statement.clauses.values.contains(key) && !is_returned(key))
 }
 
-/// The primary keys of the new rows in the table of an insert, if the insert has that column.
+/// The primary keys of the new rows in the table of an insert, if the insert sets them.
 fn keys(run: &Run, insert: &Statement) -> BTreeSet<String> {
     let rows = run.outcome.effects().filter(|row| {
         row.effect == Effect::Inserted && insert.target == Some(table::word(&row.name))
     });
+    // Without a list of columns, an insert sets all of them.
+    let sets = |row: &Record, key: &String| {
+        let is_listed = |column: &String| insert.facts.mentions(&column.to_lowercase());
+        is_listed(key) || !row.fields().any(|(column, _)| is_listed(column))
+    };
     let key = |row: &Record| match &row.key[..] {
-        [column] if insert.facts.may_read(&column.to_lowercase()) => {
-            Some(record::text(&row.fields[column]))
-        }
+        [column] if sets(row, column) => Some(record::text(&row.fields[column])),
         _ => None,
     };
     rows.filter_map(key).collect()

@@ -76,7 +76,10 @@ fn in_records(outcome: &Outcome, Reference { pattern, .. }: &Reference) -> Vec<D
         return Vec::new();
     }
     if pattern.matches(sample, false) {
-        return pattern.differences(sample, true).into_iter().map(Difference::Reply).collect();
+        // Only a success has a reply, so an extra or a missing one is listed with the endings.
+        let diffs = pattern.differences(sample, true).into_iter();
+        let changed = diffs.filter(|diff| matches!(diff.kind, DiffKind::Changed { .. }));
+        return changed.map(Difference::Reply).collect();
     }
     match pattern.differences(sample, false) {
         diffs if diffs.is_empty() => vec![Difference::Renaming],
@@ -104,7 +107,11 @@ fn in_endings(run: &Run, reference: &Reference, references: &References) -> Vec<
     differences
 }
 
-fn in_keys(outcome: &Outcome, reference: &Reference, references: &References) -> Vec<Difference> {
+fn in_keys<'a>(
+    outcome: &'a Outcome,
+    reference: &'a Reference,
+    references: &'a References,
+) -> Vec<Difference> {
     let serial_keys = reference.samples[0].keys.keys();
     let missing = serial_keys.filter(|key| !outcome.keys.contains_key(*key));
     let mut differences: Vec<_> = missing.cloned().map(Difference::MissingKey).collect();
@@ -115,10 +122,8 @@ fn in_keys(outcome: &Outcome, reference: &Reference, references: &References) ->
         if patterns.is_empty() {
             differences.push(Difference::ExtraKey(key.clone()));
             // Another order with these rows may tell what the key should hold.
-            let in_orders = |orders: &Vec<_>| {
-                Vec::from_iter(
-                    orders.iter().filter_map(|order| Reference::key_pattern(*order, key)),
-                )
+            let in_orders = |orders: &Vec<&'a Reference>| {
+                Vec::from_iter(orders.iter().filter_map(|order| order.key_pattern(key)))
             };
             patterns =
                 similar_orders.iter().map(in_orders).find(|it| !it.is_empty()).unwrap_or_default();

@@ -213,15 +213,13 @@ impl Recorder<'_, '_> {
         let (request, body_problem) = relayed.take_request();
         let mut changes = Vec::new();
         let mut changes_schema = steps.iter().any(|step| step.statement.defeats_undo_log);
-        for store in
-            self.testbed.stores.iter_mut().filter(|_| has_job || steps.iter().any(Step::has_effect))
-        {
+        let has_definition = steps.iter().any(|step| step.statement.facts.is_definition);
+        let may_have_written = has_job || has_definition || steps.iter().any(Step::has_effect);
+        for store in self.testbed.stores.iter_mut().filter(|_| may_have_written) {
             if store.has_changes().await? {
                 changes.extend(store.changes().await?);
             }
-            if steps.iter().any(|step| step.statement.facts.is_definition)
-                && store.has_changed_schema().await?
-            {
+            if has_definition && store.has_changed_schema().await? {
                 changes_schema = true;
                 store.adopt_schema().await?;
                 self.unlogged_tables.extend(store.unlogged_tables().await?);
@@ -277,7 +275,7 @@ impl Recorder<'_, '_> {
                     write
                         .target
                         .as_ref()
-                        .map_or_else(|| write.facts.may_read(table), |own| own == *table)
+                        .map_or_else(|| write.facts.mentions(table), |own| own == *table)
                 })
         };
         let table = self.unlogged_tables.iter().find(is_written)?;

@@ -135,7 +135,7 @@ pub(crate) struct SqlFacts {
     pub has_savepoint: bool,
     /// Whether it creates, alters, drops or renames something.
     pub is_definition: bool,
-    /// The names that a read has, such as its columns. `*` stands for all.
+    /// The names in it, such as its columns. `*` stands for all.
     names: BTreeSet<String>,
 }
 
@@ -168,7 +168,9 @@ impl SqlFacts {
             _ => IfLocked::Wait,
         };
         let has_select = has("select");
-        let names = words().filter(|_| has_select).map(|word| word.name.clone());
+        let names = words()
+            .filter(|word| !word.name.starts_with(char::is_numeric))
+            .map(|word| word.name.clone());
         Self {
             verb,
             has_select,
@@ -191,9 +193,14 @@ impl SqlFacts {
         }
     }
 
+    /// Whether it has this lower-case name.
+    pub(crate) fn mentions(&self, name: &str) -> bool {
+        self.names.contains(name)
+    }
+
     /// Whether it may read the column with this lower-case name.
     pub(crate) fn may_read(&self, column: &str) -> bool {
-        self.names.contains(column) || self.names.contains("*")
+        self.mentions(column) || self.mentions("*")
     }
 }
 

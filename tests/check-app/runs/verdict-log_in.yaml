@@ -1,0 +1,180 @@
+Checked:
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  catalog:
+    tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {checkout_sessions: ["1:id"], orders: ["1:id"], products: ["1:id"], releases: ["1:id"], tags: ["1:id", "2:name"], tokens: ["1:name"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
+  pairs:
+  - operations: [[log_in, log_in], false]
+    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: &12 {order: [A, B], pauses: [], swaps_workers: false}
+        fault: null
+        steps: &13
+        - &19 {slot: A, statement: &1 {Sql: [[SELECT name FROM tokens WHERE name = 'ann', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Rows: {columns: [name], first: ["'ann'"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: &3 {Sql: [[DELETE FROM tokens WHERE name = 'ann', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &4 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [name], first: [], count: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &14 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
+        trace: &15 [&20 [{id: &7 {actor: A, label: 4273205558, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &18 {actor: A, label: 3007224212, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &6 {actor: B, label: 4273205558, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        reached: 0
+        exchanges: &16 [&22 {slot: A, request: POST /use_token/grant, status: 204, location: null, is_dropped: false, is_graphql: false, sets_cookie: true, body: []}, {slot: B, request: POST /use_token/grant, status: 401, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'no such token'}]
+        endings: &17 {A: &9 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &8 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
+        logs: {}
+        state:
+          clock: {start: 1798676308.0342846, length: 0.10671138763427734}
+          changes: &10 [{table: {name: tokens, columns: [{name: name, is_key: true, data_type: "", is_generated: false}], quoted: public.tokens, is_view: false}, row: [ann], count: -1}]
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: &11 [12263, 12456, 21423, 27498, 33011, 34507, 36287, 36415, 36565, 36759, 38529, 38953, 41413, 43381, 43815, 44571, 44673, 44675, 44711, 45931, 46053, 46185]
+          delay_queues: []
+          has_unread_keys: false
+      - plan: {order: [B, A], pauses: [], swaps_workers: false}
+        fault: null
+        steps:
+        - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
+        trace: [[{id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &21 {actor: B, label: 3007224212, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        reached: 0
+        exchanges: [&23 {slot: B, request: POST /use_token/grant, status: 204, location: null, is_dropped: false, is_graphql: false, sets_cookie: true, body: []}, {slot: A, request: POST /use_token/grant, status: 401, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes 'no such token'}]
+        endings: {A: *8, B: *9}
+        logs: {}
+        state:
+          clock: {start: 1798676308.1551168, length: 0.13005495071411133}
+          changes: *10
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *11
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *12
+        fault: null
+        steps: *13
+        events: *14
+        trace: *15
+        reached: 0
+        exchanges: *16
+        endings: *17
+        logs: {}
+        state:
+          clock: {start: 1798676303.908362, length: 0.08912324905395508}
+          changes: *10
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *11
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *12
+          fault: null
+          steps: *13
+          events: *14
+          trace: *15
+          reached: 0
+          exchanges: *16
+          endings: *17
+          logs: {}
+          state:
+            clock: {start: 1798676308.5585978, length: 0.2228686809539795}
+            changes: *10
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *11
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: &24 {order: [A, B], pauses: [*18], swaps_workers: false}
+            fault: null
+            steps: &25
+            - *19
+            - {slot: A, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: &26 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
+            trace: &27 [*20, [{id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            reached: 1
+            exchanges: &28 [*22, *23]
+            endings: &29 {A: *9, B: *9}
+            logs: {}
+            state:
+              clock: {start: 1798676308.3282108, length: 0.18857264518737793}
+              changes: *10
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *11
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays:
+          - plan: *24
+            fault: null
+            steps: *25
+            events: *26
+            trace: *27
+            reached: 1
+            exchanges: *28
+            endings: *29
+            logs: {}
+            state:
+              clock: {start: 1798676308.8079991, length: 0.2226417064666748}
+              changes: *10
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *11
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *24
+            fault: null
+            steps: *25
+            events: *26
+            trace: *27
+            reached: 1
+            exchanges: *28
+            endings: *29
+            logs: {}
+            state:
+              clock: {start: 1798676309.0777283, length: 0.1922457218170166}
+              changes: *10
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *11
+              delay_queues: []
+              has_unread_keys: false
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: [[race, 1, {window_end: DELETE FROM tokens WHERE name = 'ann', sources: {was_tried: true, traces: [[*18, [&30 {file: server.py, line: 40, function: use_token, is_package: false}, {file: server.py, line: 135, function: do_POST, is_package: false}]]], naming_table: [[3007224212, *30]]}, fix: Untried}]]
+  unchecked: []
+  independent: []
+  aborted: null

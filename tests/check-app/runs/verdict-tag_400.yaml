@@ -1,0 +1,258 @@
+Checked:
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  catalog:
+    tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {checkout_sessions: ["1:id"], orders: ["1:id"], products: ["1:id"], releases: ["1:id"], tags: ["1:id", "2:name"], tokens: ["1:name"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
+  pairs:
+  - operations: [[tag_400, tag_400], false]
+    progress: {coverage: {run: [1, 1], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: &13 {order: [A, B], pauses: [], swaps_workers: false}
+        fault: null
+        steps:
+        - &14 {slot: A, statement: &1 {Sql: [[SELECT id FROM tags WHERE name = 'new', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [id], first: [], count: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &15 {slot: A, statement: &4 {Sql: [[INSERT INTO tags (name) VALUES ('new'), []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id], first: ["2"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &16 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
+        trace: &17 [&29 [{id: &7 {actor: A, label: 1189659449, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &28 {actor: A, label: 3171763663, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &6 {actor: B, label: 1189659449, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        reached: 0
+        exchanges: &18 [&9 {slot: A, request: POST /add_tag/400, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [111, 107]}, &8 {slot: B, request: POST /add_tag/400, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [111, 107]}]
+        endings: &10 {A: &2 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *2}
+        logs: {}
+        state:
+          clock: {start: 1798676308.2802668, length: 0.18095731735229492}
+          changes: [{table: &11 {name: tags, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: name, is_key: false, data_type: "", is_generated: false}, {name: uses, is_key: false, data_type: "", is_generated: false}], quoted: public.tags, is_view: false}, row: ["2", new, null], count: 1}]
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: &12 [12002, 16691, 19626, 29612, 32969, 35097, 35237, 35355, 35495, 37351, 40113, 40377, 40837, 41605, 41637, 43789, 43841, 44027, 45005, 45029, 45257, 45367]
+          delay_queues: []
+          has_unread_keys: false
+      - plan: {order: [B, A], pauses: [], swaps_workers: false}
+        fault: null
+        steps:
+        - &19 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &20 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id], first: ["3"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
+        trace: [[{id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &21 {actor: B, label: 3171763663, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        reached: 0
+        exchanges: [*8, *9]
+        endings: *10
+        logs: {}
+        state:
+          clock: {start: 1798676308.493082, length: 0.18182730674743652}
+          changes: [{table: *11, row: ["3", new, null], count: 1}]
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *12
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *13
+        fault: null
+        steps:
+        - *14
+        - *15
+        - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: *16
+        trace: *17
+        reached: 0
+        exchanges: *18
+        endings: *10
+        logs: {}
+        state:
+          clock: {start: 1798676304.163835, length: 0.07311439514160156}
+          changes: [{table: *11, row: ["1", new, null], count: 1}]
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *12
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: &22 {order: [B], pauses: [], swaps_workers: false}
+          fault: null
+          steps: &23
+          - *19
+          - *20
+          events: &24 [{Answered: 0}, {Answered: 1}, {Ended: B}]
+          trace: &25 [[{id: *6, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
+          reached: 0
+          exchanges: &26 [*8]
+          endings: &27 {B: *2}
+          logs: {}
+          state:
+            clock: {start: 1798676308.9541771, length: 0.1524369716644287}
+            changes: [{table: *11, row: ["6", new, null], count: 1}]
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *12
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *22
+          fault: null
+          steps: *23
+          events: *24
+          trace: *25
+          reached: 0
+          exchanges: *26
+          endings: *27
+          logs: {}
+          state:
+            clock: {start: 1798676309.1350718, length: 0.07529067993164062}
+            changes: [{table: *11, row: ["7", new, null], count: 1}]
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *12
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: &30 {order: [A, B], pauses: [*28], swaps_workers: false}
+            fault: null
+            steps: &31
+            - *14
+            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &43 {Error: {message: duplicate key value violates unique constraint "tags_name_key", conflict: Constraint}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &42 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: &32 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
+            trace: &33 [*29, &44 [{id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *28, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            reached: 1
+            exchanges: &34 [{slot: A, request: POST /add_tag/400, status: 400, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(new) already exists."}, *8]
+            endings: &35 {A: &45 {has_succeeded: false, exit: null, stdout: "", stderr: ""}, B: *2}
+            logs: {}
+            state:
+              clock: {start: 1798676308.7425246, length: 0.1711864471435547}
+              changes: [{table: *11, row: ["4", new, null], count: 1}]
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *12
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays:
+          - plan: *30
+            fault: null
+            steps: *31
+            events: *32
+            trace: *33
+            reached: 1
+            exchanges: *34
+            endings: *35
+            logs: {}
+            state:
+              clock: {start: 1798676309.250007, length: 0.18549394607543945}
+              changes: [{table: *11, row: ["8", new, null], count: 1}]
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *12
+              delay_queues: []
+              has_unread_keys: false
+          controls: []
+          has_late_job: false
+          count: 1
+      - Reference:
+          plan: &36 {order: [A], pauses: [], swaps_workers: false}
+          fault: null
+          steps: &37
+          - *14
+          - *15
+          events: &38 [{Answered: 0}, {Answered: 1}, {Ended: A}]
+          trace: &39 [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *28, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
+          reached: 0
+          exchanges: &40 [*9]
+          endings: &41 {A: *2}
+          logs: {}
+          state:
+            clock: {start: 1798676309.7623696, length: 0.09564638137817383}
+            changes: [{table: *11, row: ["12", new, null], count: 1}]
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *12
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *36
+          fault: null
+          steps: *37
+          events: *38
+          trace: *39
+          reached: 0
+          exchanges: *40
+          endings: *41
+          logs: {}
+          state:
+            clock: {start: 1798676309.929705, length: 0.11320662498474121}
+            changes: [{table: *11, row: ["13", new, null], count: 1}]
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *12
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*28, *21], swaps_workers: false}
+            fault: null
+            steps:
+            - *14
+            - *15
+            - *42
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *43, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Ended: B}]
+            trace: [*29, *44, [{id: *28, position: 0, pauses_before: 2, is_uncontended: false}, 1], [{id: *21, position: 1, pauses_before: 2, is_uncontended: true}, 3]]
+            reached: 2
+            exchanges: [*9, {slot: B, request: POST /add_tag/400, status: 400, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(new) already exists."}]
+            endings: {A: *2, B: *45}
+            logs: {}
+            state:
+              clock: {start: 1798676309.4797378, length: 0.17414307594299316}
+              changes: [{table: *11, row: ["10", new, null], count: 1}]
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *12
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: [[constraint, 1, {window_end: null, sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
+  unchecked: []
+  independent: []
+  aborted: null

@@ -1,0 +1,12 @@
+CREATE TABLE products (id int PRIMARY KEY, stock int, version int);
+CREATE TABLE orders (id int PRIMARY KEY);
+CREATE TABLE id_blocks (next_id int);
+CREATE TABLE tokens (name varchar(20) PRIMARY KEY);
+CREATE TABLE tags (id serial PRIMARY KEY, name varchar(20) UNIQUE, uses int);
+CREATE TABLE releases (id int PRIMARY KEY, is_live boolean);
+CREATE TABLE checkout_sessions (id int PRIMARY KEY, data text);
+INSERT INTO products VALUES (1, 3, 0), (2, 1, 0);
+INSERT INTO id_blocks VALUES (1000);
+INSERT INTO tokens VALUES ('ann');
+INSERT INTO releases VALUES (1, false), (2, false);
+INSERT INTO checkout_sessions VALUES (1, 'cart');
