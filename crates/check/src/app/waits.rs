@@ -82,8 +82,6 @@ pub(crate) const START_UP_BURST: Duration = Duration::from_millis(900);
 
 /// The default of `--time` for the check of a recording.
 pub(crate) const SWEEP: Duration = Duration::from_secs(300);
-/// The confirmation of a suspect then lets the other pairs of a recording go first.
-pub(crate) const CONFIRMATION: Duration = Duration::from_secs(10);
 /// A request that does nothing for this long lets the next one pass.
 pub(crate) const IDLE_REQUEST: Duration = Duration::from_secs(2);
 /// After this long, such a request may be waiting for one that its application has sent to itself.

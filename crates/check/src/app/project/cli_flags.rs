@@ -183,10 +183,10 @@ pub struct CheckAppArgs {
     pub(crate) budget: u16,
 
     /// End the check after this time, counted from when your application is ready, or from the end
-    /// of the recording. A recording's default is 5m
+    /// of the recording. A recording's default is 5m, and `none` sets no limit
     #[arg(long, value_name = "DURATION")]
-    #[arg(value_parser = between(Duration::from_secs(1), Duration::from_secs(86_400)))]
-    pub(crate) time: Option<Duration>,
+    #[arg(value_parser = time_limit)]
+    pub(crate) time: Option<TimeLimit>,
 
     /// How many schedules run at once, each with its own servers and copies of your application.
     /// Those copies share your files
@@ -263,4 +263,15 @@ fn missing_separator(program: &str) -> Result<String, String> {
         "put -- before your program, and quotes around the commands of --setup and --serve: \
          locklab check-app --setup 'CMD' -- {program} …"
     ))
+}
+
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct TimeLimit(pub Option<Duration>);
+
+fn time_limit(text: &str) -> Result<TimeLimit, String> {
+    if text == "none" {
+        return Ok(TimeLimit(None));
+    }
+    let duration = between(Duration::from_secs(1), Duration::from_secs(86_400))(text);
+    duration.map(|limit| TimeLimit(Some(limit))).map_err(|error| format!("{error}, or none"))
 }

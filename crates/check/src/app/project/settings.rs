@@ -177,7 +177,7 @@ impl Project {
                 schedules: args.budget.into(),
                 covers_single_pauses: !args.given.has("budget"),
             },
-            time: args.time.or(recording.as_ref().map(|_| waits::SWEEP)),
+            time: args.time.map_or(recording.as_ref().map(|_| waits::SWEEP), |limit| limit.0),
             recording,
             jobs,
             shard: args.shard.unwrap_or(Shard::WHOLE),

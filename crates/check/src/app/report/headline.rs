@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use locklab_report::counted;
 
 use crate::app::{
-    judge::gap::Gap,
+    judge::{gap::Gap, harm::Harm},
     model::{
         coverage::Shard,
         ids::Role,
@@ -58,8 +58,17 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         without_runs(operations, Conclusion::Skipped, "neither writes what the other one uses")
     }));
     let failure = check.recording.as_ref().and_then(|recording| recording.failure.clone());
-    let doubts =
-        failure.into_iter().chain(doubts(&pairs)).reduce(|one, next| format!("{one}\n{next}"));
+    // A suspect is shown even if its pair has another reason, or a failure.
+    let is_shown = |text: &String| doubts(&pairs).iter().any(|doubt| doubt.contains(text));
+    let hidden = check.pairs.iter().filter_map(|pair| {
+        let text = unconfirmed(pair).filter(|text| !is_shown(text))?;
+        Some(format!("{}: {text}", pair.baseline.operations.name()))
+    });
+    let doubts = failure
+        .into_iter()
+        .chain(doubts(&pairs))
+        .chain(hidden)
+        .reduce(|one, next| format!("{one}\n{next}"));
     let reason = check.aborted.clone().or(doubts).or_else(|| {
         // A shard may own no schedule.
         let is_untested = |pair: &PairResult<'_>| {
@@ -244,20 +253,8 @@ fn doubt(pair: &PairResult<'_>, project: &Project, caveats: &Caveats) -> Option<
     if caveats.gaps.iter().any(|gap| gap.id == Gap::OverlappingJobs) {
         return Some("the jobs of one worker process overlap, so they cannot be paused apart, and may race even in the serial runs. Make the worker run one job at a time, with a flag such as Sidekiq's and Celery's `--concurrency 1`, or BullMQ's option `concurrency: 1`".to_owned());
     }
-    if let Some((harm, run)) = &pair.unrepeated {
-        let replay = pair
-            .baseline
-            .operations
-            .replay(&run.plan, run.fault)
-            .map(|it| format!(" Try --replay {it}"))
-            .unwrap_or_default();
-        let subjects = Vec::from_iter(harm.subjects()).join(", ");
-        let place = if subjects.is_empty() { subjects } else { format!(", in {subjects}") };
-        return Some(format!(
-            "a schedule had the verdict `{}` once{place}, but not when it was replayed. The operation may \
-             depend on timing or chance.{replay}",
-            harm.verdict
-        ));
+    if let Some(text) = unconfirmed(pair) {
+        return Some(text);
     }
     if pair.has_closed_procedure && project.severity(Verdict::Procedure) == Severity::Failure {
         return Some(
@@ -274,6 +271,32 @@ fn doubt(pair: &PairResult<'_>, project: &Project, caveats: &Caveats) -> Option<
     }
     let gap = caveats.gaps.first().filter(|_| project.is_strict)?;
     Some(format!("{}, which --strict does not accept", gap.text))
+}
+
+/// A schedule that looked wrong, and has become neither a finding nor a pass.
+fn unconfirmed(pair: &PairResult<'_>) -> Option<String> {
+    let place = |harm: &Harm| match Vec::from_iter(harm.subjects()).join(", ") {
+        subjects if subjects.is_empty() => subjects,
+        subjects => format!(", in {subjects}"),
+    };
+    if pair.progress.has_suspect && (pair.suspect.is_some() || pair.progress.is_out_of_time) {
+        let harm =
+            pair.suspect.as_ref().map(|harm| format!(" (`{}`{})", harm.verdict, place(harm)));
+        let end = if pair.progress.is_out_of_time { "--time was up" } else { "the search ended" };
+        return Some(format!(
+            "a schedule looked wrong{}, but is unconfirmed, because {end}. To confirm it, select it with --only",
+            harm.unwrap_or_default()
+        ));
+    }
+    let (harm, run) = pair.unrepeated.as_ref()?;
+    let replay = pair.baseline.operations.replay(&run.plan, run.fault);
+    Some(format!(
+        "a schedule had the verdict `{}` once{}, but not when it was replayed. The operation may \
+         depend on timing or chance.{}",
+        harm.verdict,
+        place(harm),
+        replay.map(|it| format!(" Try --replay {it}")).unwrap_or_default()
+    ))
 }
 
 fn schedules(check: &CheckResult<'_>) -> String {

@@ -67,8 +67,8 @@ pub(crate) struct Progress {
 
 pub(crate) struct PairResult<'a> {
     pub baseline: Baseline<'a>,
-    /// The schedule whose confirmation goes on in the next turn.
-    pub suspect: Option<Run>,
+    /// The harm that is being confirmed.
+    pub suspect: Option<Harm>,
     /// In the order in which they were found.
     pub findings: Vec<Finding>,
     pub progress: Progress,

@@ -28,7 +28,7 @@ use crate::{
     },
     engine::{
         flags::seconds,
-        inconclusive::{Fallible, Inconclusive, inconclusive},
+        inconclusive::{Fallible, Inconclusive},
         process_group::Process,
         redis_command::KeyId,
         scheduler::{self, Change, Deviation, Trace},
@@ -50,8 +50,7 @@ pub(crate) struct Runner<'a> {
     /// How many runs it has made, and how long they took without their watches.
     pub runs: u32,
     pub busy: Duration,
-    /// No run starts after this. It is cleared when that has stopped one.
-    pub cutoff: Option<Instant>,
+
     /// Whether the applications may hold values from a run, which a restore does not remove.
     has_cached_state: bool,
 }
@@ -65,7 +64,7 @@ impl<'a> Runner<'a> {
             calibration: Calibration::default(),
             runs: 0,
             busy: Duration::ZERO,
-            cutoff: None,
+
             has_cached_state: false,
         }
     }
@@ -126,9 +125,7 @@ impl<'a> Runner<'a> {
         conditions: &Conditions,
     ) -> Fallible<History> {
         let started = Instant::now();
-        if self.cutoff.take_if(|cutoff| *cutoff < started).is_some() {
-            return inconclusive("the turn of this pair is over");
-        }
+
         self.reset(operations).await?;
         let start = clock::unix_now();
         let identities = self.prepare(operations).await?;

@@ -52,19 +52,24 @@ const REPLAYS_MAX: usize = 2;
 const VARYING_REPLAYS_MAX: usize = 16;
 const REQUEST_ORDERS_MAX: usize = 12;
 
+pub(super) struct Suspect<'a> {
+    pub harm: &'a Harm,
+    /// Those of its run.
+    pub conditions: &'a Conditions,
+    /// How many serial runs have already failed to explain it.
+    pub serial_runs: u32,
+}
+
 /// Gathers the evidence on those harms of a schedule that the `known` ones do not include.
 pub(super) async fn investigate(
     runner: &mut Runner<'_>,
     baseline: &mut Baseline<'_>,
     schedule: &mut ScheduleRuns,
-    conditions: &Conditions,
+    Suspect { harm: suspect, conditions, serial_runs }: Suspect<'_>,
     known: &dyn Known,
 ) -> Fallible<()> {
     let ScheduleRuns { run, replays, controls, has_late_job, .. } = schedule;
-    let earlier_runs = runner.runs;
-    serial_runs::complete(runner, baseline, run).await?;
-    let run = &mut *run;
-    let Some(suspect) = suspects::new_harm(baseline, run, &[], known) else { return Ok(()) };
+    let earlier_runs = runner.runs - serial_runs;
     runner.testbed.context.progress("Confirming what was found");
     if suspect.verdict == Verdict::Leftover {
         add_request_orders(runner, baseline, run).await?;
@@ -80,7 +85,7 @@ pub(super) async fn investigate(
     let conditions =
         Conditions { is_watched: baseline.operations.has_workers, ..conditions.clone() };
     if !matches!(suspect.verdict, Verdict::Deadlock | Verdict::InsertOrder | Verdict::Invariant)
-        && !is_lost_insert(baseline, &suspect, run)
+        && !is_lost_insert(baseline, suspect, run)
     {
         let is_suspect = |baseline: &Baseline<'_>| worst(baseline).is_some();
         let has_later_sample = !baseline.is_clock_free();

@@ -56,7 +56,7 @@ pub(crate) struct Check<'a> {
 
 /// What became of a turn.
 enum Turned {
-    Paused { has_failure: bool, has_suspect: bool },
+    Paused { has_failure: bool },
     Ended,
     MustRestart,
 }
@@ -163,9 +163,7 @@ impl<'a> Check<'a> {
                     let pair = &mut self.result.pairs[pair];
                     pair.progress.is_out_of_time = true;
                     pair.progress.is_unfinished = false;
-                    pair.progress.has_suspect.then_some(
-                        "a schedule looked wrong, but --time was up before that was confirmed. Raise --time, or select it with --only",
-                    )
+                    None
                 }
                 None if self.count_unreached(&operations, pair) => None,
                 None => Some(OUT_OF_TIME),
@@ -224,8 +222,8 @@ impl<'a> Check<'a> {
                 self.calibrations[pair] = self.runners[0].calibration.clone();
             }
             let reason = match turned {
-                Ok(Turned::Paused { has_failure, has_suspect }) => {
-                    self.turns.requeue(has_failure, has_suspect);
+                Ok(Turned::Paused { has_failure }) => {
+                    self.turns.requeue(has_failure);
                     continue;
                 }
                 Ok(Turned::Ended) => {
@@ -322,10 +320,7 @@ impl<'a> Check<'a> {
         result.progress.is_unfinished = !matches!(phase, Phase::Done);
         Ok(match phase {
             Phase::Done => Turned::Ended,
-            _ => Turned::Paused {
-                has_failure: result.failures().next().is_some(),
-                has_suspect: result.suspect.is_some(),
-            },
+            _ => Turned::Paused { has_failure: result.failures().next().is_some() },
         })
     }
 

@@ -7,7 +7,7 @@ use std::{
 };
 
 use futures_util::future::try_join_all;
-use tokio::time::{Duration, Instant};
+use tokio::time::Instant;
 
 use crate::{
     app::{
@@ -34,12 +34,11 @@ use crate::{
             runner::Runner,
         },
         search::{
-            confirmation,
+            confirmation::{self, Suspect},
             explorer::{Depth, Explorer},
             runs,
             serial_runs::{self, sample},
         },
-        waits,
     },
     engine::{inconclusive::Fallible, redis_command::KeyId},
 };
@@ -83,15 +82,7 @@ impl Search<'_, '_> {
     /// become invalid, so that the pair must start over.
     pub(super) async fn turn(&mut self, schedules: usize) -> Fallible<bool> {
         let limit = self.result.schedules() + schedules;
-        if let Some(suspect) = self.result.suspect.take() {
-            self.examine_within(
-                suspect,
-                &Conditions::default(),
-                waits::CONFIRMATION * schedules as u32,
-            )
-            .await?;
-        }
-        while self.result.suspect.is_none() {
+        loop {
             let may_go_on =
                 self.result.schedules() < limit && self.end.is_none_or(|end| Instant::now() < end);
             let is_exhausted = self.remaining() == 0;
@@ -324,7 +315,7 @@ impl Search<'_, '_> {
             1
         };
         for _ in 1..rounds {
-            if self.result.failures().next().is_none() && self.result.suspect.is_none() {
+            if self.result.failures().next().is_none() {
                 let run = runs::run(&mut self.runners[0], &self.result.baseline, plan).await?;
                 self.examine(run, &Conditions::default()).await?;
             }
@@ -344,30 +335,18 @@ impl Search<'_, '_> {
 
     /// Judges a run, and records what is new and can be confirmed.
     async fn examine(&mut self, run: Run, conditions: &Conditions) -> Fallible<()> {
-        self.examine_within(run, conditions, waits::CONFIRMATION).await
-    }
-
-    /// In a recording, one slow confirmation must not use up the time of all other pairs.
-    async fn examine_within(
-        &mut self,
-        run: Run,
-        conditions: &Conditions,
-        limit: Duration,
-    ) -> Fallible<()> {
-        let is_limited =
-            self.runners[0].project().recording.is_some() && !run.plan.pauses.is_empty();
         let mut schedule = ScheduleRuns::new(run, self.result.schedules());
-        let PairResult { baseline, findings, progress, .. } = &mut *self.result;
+        let PairResult { baseline, findings, progress, suspect, .. } = &mut *self.result;
         progress.has_suspect = true;
         let runner = &mut self.runners[0];
-        runner.cutoff = is_limited.then(|| Instant::now() + limit);
-        let investigated =
-            confirmation::investigate(runner, baseline, &mut schedule, conditions, findings).await;
-        if runner.cutoff.take().is_none() && is_limited {
-            self.result.suspect = Some(schedule.run);
-            return Ok(());
+        let earlier_runs = runner.runs;
+        serial_runs::complete(runner, baseline, &mut schedule.run).await?;
+        *suspect = suspects::new_harm(baseline, &schedule.run, &[], findings);
+        if let Some(harm) = suspect {
+            let suspect = Suspect { harm, conditions, serial_runs: runner.runs - earlier_runs };
+            confirmation::investigate(runner, baseline, &mut schedule, suspect, findings).await?;
         }
-        investigated?;
+        *suspect = None;
         progress.has_suspect = false;
         let known = self.result.findings.len();
         self.result.add_schedule(&schedule);
@@ -403,7 +382,9 @@ impl Search<'_, '_> {
 
     /// Bisects the later pauses of the same actor for the last one that does the worst harm.
     async fn find_window_end(&mut self) -> Fallible<()> {
-        let is_slow = self.runners[0].calibration.restart_reason.is_some() || self.end.is_some();
+        let is_slow = self.runners[0].calibration.restart_reason.is_some()
+            || self.end.is_some()
+            || self.runners[0].project().recording.is_some();
         let PairResult { baseline, findings, .. } = &mut *self.result;
         let Some(finding) =
             findings.iter_mut().find(|finding| finding.severity == Severity::Failure && !is_slow)

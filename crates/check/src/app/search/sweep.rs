@@ -89,7 +89,6 @@ impl<'a> Check<'a> {
 
     /// Restarts the application, and keeps only the pairs that have failed, to search them again.
     pub(crate) async fn repeat_failed_pairs(&mut self) -> Fallible<()> {
-        self.runners[0].cutoff = None;
         self.runners[0].testbed.gate().set_rewrite(None);
         self.runners[0].testbed.recover().await?;
         let mut failed = Vec::new();

@@ -73,12 +73,12 @@ impl<'a> Turns<'a> {
         self.0.front_mut()
     }
 
-    /// Ends the turn at the front. Its pair gets another one: with a suspect, the first of its round.
-    pub(super) fn requeue(&mut self, has_failure: bool, has_suspect: bool) {
+    /// Ends the turn at the front. Its pair gets another one.
+    pub(super) fn requeue(&mut self, has_failure: bool) {
         if let Some(mut turn) = self.0.pop_front() {
             turn.taken += 1;
             turn.round += 1 + if has_failure { ROUNDS_AFTER_FAILURE } else { 0 };
-            self.0.insert(if has_suspect { 0 } else { self.0.len() }, turn);
+            self.0.push_back(turn);
         }
     }
 
