@@ -6,6 +6,7 @@ pub(crate) mod dotenv;
 pub(crate) mod example;
 pub(crate) mod ignored_data;
 pub(crate) mod init;
+pub(crate) mod jobs;
 pub(crate) mod operation;
 pub(crate) mod operation_pair;
 pub(crate) mod prerequisites;

@@ -107,7 +107,7 @@ fn project_key(name: &str) -> &'static str {
         "stub-replies" => "A list of the stub's answers, as `--stub-reply`.",
         "allow" => "A list of the verdicts that are only warnings, as `--allow`.",
         "strict" => "`true` has the effect of `--strict`. No flag turns it off.",
-        "jobs" => "How many schedules run at once, as `--jobs`.",
+        "jobs" => "How many schedules run at once, or `\"auto\"`, as `--jobs`.",
         "isolate" => {
             "`true` requires isolation, and `false` turns it off. Without this key, Locklab isolates where the system allows it. Elsewhere it asks at a terminal, and only warns in CI."
         }

@@ -119,12 +119,11 @@ async fn attempt(
     public: Vec<TcpListener>,
 ) -> Fallible<AppReport> {
     let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
-    let testbed = &check.runners[0].testbed;
-    let mut relay = PublicRelay::start(
-        public,
-        testbed.gate(),
-        Slot::OPERATIONS.map(|slot| testbed.addresses[&slot].app),
-    );
+    let testbeds = check.runners.iter().map(|runner| &runner.testbed);
+    let upstreams = testbeds.map(|testbed| {
+        (testbed.gate().clone(), Slot::OPERATIONS.map(|slot| testbed.addresses[&slot].app))
+    });
+    let mut relay = PublicRelay::start(public, upstreams.collect());
     if let Some((settings, address)) =
         context.project.recording.as_ref().zip(context.public_address)
     {
@@ -189,6 +188,9 @@ async fn search(
         ));
     };
     let searched = unless_stopped(stop, Box::pin(check.search(&announce))).await;
+    if let Err(Inconclusive(reason)) = &searched {
+        check.abort(reason.clone());
+    }
     if had_undo_log && context.copy_reason().is_some()
         || check.result.pairs.is_empty() && searched.is_err()
     {
@@ -196,9 +198,7 @@ async fn search(
             .err()
             .unwrap_or_else(|| Inconclusive("no pair was checked".to_owned())));
     }
-    if let Err(Inconclusive(reason)) = searched {
-        check.abort(reason);
-    } else {
+    if searched.is_ok() {
         let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
         // The verdict stands, even if the user does not wait for its diagnosis.
         if let Err(Inconclusive(reason)) =

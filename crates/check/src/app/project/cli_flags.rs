@@ -13,12 +13,10 @@ use crate::{
         model::{
             coverage::Shard, replay_flag::Replay, statement::dialect::Dialect, verdict::Verdict,
         },
-        project::stub_reply::StubReply,
+        project::{jobs::Jobs, stub_reply::StubReply},
     },
     engine::flags::between,
 };
-
-pub(super) const JOBS_MAX: u8 = 32;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum, strum::Display)]
 #[strum(serialize_all = "lowercase")]
@@ -189,10 +187,9 @@ pub struct CheckAppArgs {
     pub(crate) time: Option<TimeLimit>,
 
     /// How many schedules run at once, each with its own servers and copies of your application.
-    /// Those copies share your files
-    #[arg(long, value_name = "N", default_value_t = 1)]
-    #[arg(value_parser = number::between::<u8>(1, JOBS_MAX))]
-    pub(crate) jobs: u8,
+    /// Those copies share your files. `auto` goes by cores and memory
+    #[arg(long, value_name = "N", default_value = "1")]
+    pub(crate) jobs: Jobs,
 
     /// Run one part of the schedules, such as 2/4. All parts together miss none
     #[arg(long, value_name = "N/COUNT", value_parser = shard, conflicts_with = "replay")]

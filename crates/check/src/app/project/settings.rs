@@ -19,6 +19,7 @@ use crate::app::{
     project::{
         accepted::{self, AcceptedEntry, Fingerprint},
         cli_flags::CheckAppArgs,
+        jobs::Jobs,
         operation::{Action, Operation},
         recorded_request::RecordedRequest,
         secrets::{Secrets, index::Priority},
@@ -116,14 +117,17 @@ impl Project {
             ));
         }
         let files = [&file.files[..], &args.files].concat();
-        let jobs = file.jobs.filter(|_| !args.given.has("jobs")).unwrap_or(args.jobs).into();
+        let jobs = match file.jobs.filter(|_| !args.given.has("jobs")).unwrap_or(args.jobs) {
+            Jobs::Auto if !files.is_empty() => 1,
+            jobs => jobs.count(),
+        };
         if recording.is_some() && serve.is_none() {
             return Err(format!(
                 "a recording needs the command that runs your application on $PORT. Pass --serve, or add `serve` to {NAME}"
             ));
         }
-        if jobs > 1 && (recording.is_some() || !files.is_empty()) {
-            return Err("a recording, and `files`, need a single testbed. Pass --jobs 1".to_owned());
+        if jobs > 1 && !files.is_empty() {
+            return Err("jobs would share the folders of `files`. Pass --jobs 1".to_owned());
         }
         let setup = command(&args.setup, file.setup).ok_or(format!(
             "{NAME} has no `setup`. Add the command that creates your tables and seed data, above \

@@ -21,7 +21,7 @@ use toml::{
 use crate::app::{
     model::{statement::dialect::Dialect, verdict::Verdict},
     project::{
-        cli_flags::JOBS_MAX,
+        jobs::Jobs,
         operation::{Action, Operation, SuccessRule},
         request_body,
         request_template::{Body, Placeholders, RequestTemplate},
@@ -48,7 +48,7 @@ pub(crate) struct ProjectFile {
     pub allow: Vec<Verdict>,
     pub strict: bool,
     #[serde(deserialize_with = "jobs")]
-    pub jobs: Option<u8>,
+    pub jobs: Option<Jobs>,
     pub isolate: Option<bool>,
     pub allow_ports: Vec<NonZeroU16>,
     operations: BTreeMap<Spanned<String>, OperationTable>,
@@ -77,10 +77,12 @@ impl<'de, T: FromStr<Err: Display>> Deserialize<'de> for Parsed<T> {
     }
 }
 
-fn jobs<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<u8>, D::Error> {
-    let jobs = u8::try_from(i64::deserialize(deserializer)?).ok();
-    let invalid = || de::Error::custom(format!("expected a number from 1 to {JOBS_MAX}"));
-    jobs.filter(|it| (1..=JOBS_MAX).contains(it)).map(Some).ok_or_else(invalid)
+fn jobs<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Jobs>, D::Error> {
+    let text = match toml::Value::deserialize(deserializer)? {
+        toml::Value::Integer(count) => count.to_string(),
+        value => value.as_str().unwrap_or_default().to_owned(),
+    };
+    text.parse().map(Some).map_err(de::Error::custom)
 }
 
 /// The cause of an error, and where it is.

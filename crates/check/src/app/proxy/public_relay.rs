@@ -1,7 +1,7 @@
 //! The one address at which clients reach the application during a recording, and at which the
 //! application reaches itself afterwards.
 
-use std::{convert::Infallible, io, net::SocketAddr};
+use std::{convert::Infallible, io, net::SocketAddr, sync::Arc};
 
 use http_body_util::{BodyExt, Full, combinators::UnsyncBoxBody};
 use hyper::{
@@ -45,11 +45,13 @@ impl Arrival {
     }
 }
 
+/// The gate of a testbed, and its applications of A and B.
+pub(crate) type Upstream = (Gate, [SocketAddr; 2]);
+
 #[derive(Clone)]
 struct Route {
-    gate: Gate,
-    /// The applications of A and B.
-    apps: [SocketAddr; 2],
+    /// The first one serves the recording.
+    upstreams: Arc<[Upstream]>,
     arrivals: mpsc::Sender<Arrival>,
     /// Cancelled when the recording ends.
     ended: CancellationToken,
@@ -63,10 +65,9 @@ pub(crate) struct PublicRelay {
 }
 
 impl PublicRelay {
-    pub(crate) fn start(listeners: Vec<TcpListener>, gate: &Gate, apps: [SocketAddr; 2]) -> Self {
+    pub(crate) fn start(listeners: Vec<TcpListener>, upstreams: Arc<[Upstream]>) -> Self {
         let (sender, arrivals) = mpsc::channel(2 * CONNECTIONS_MAX);
-        let route =
-            Route { gate: gate.clone(), apps, arrivals: sender, ended: CancellationToken::new() };
+        let route = Route { upstreams, arrivals: sender, ended: CancellationToken::new() };
         let listeners =
             listeners.into_iter().map(|listener| listen(listener, route.clone())).collect();
         Self { arrivals, ended: route.ended, _listeners: listeners }
@@ -114,24 +115,25 @@ async fn serve(client: TcpStream, port: u16, route: Route) {
 impl Route {
     async fn relay(&self, request: Request<Incoming>, port: u16) -> io::Result<RelayedResponse> {
         if self.ended.is_cancelled() {
-            let processes = Slot::ALL.map(|slot| self.gate.borrow().clients[slot].process);
-            let owner = Slot::ALL.into_iter().zip(processes).find(|(_, process)| {
-                process.is_some_and(|process| socket_owner::has_socket(process, port))
+            let own_app = self.upstreams.iter().find_map(|(gate, apps)| {
+                let owner = Slot::ALL.into_iter().find(|slot| {
+                    let process = gate.borrow().clients[*slot].process;
+                    process.is_some_and(|process| socket_owner::has_socket(process, port))
+                })?;
+                Some(apps[usize::from(owner == Slot::B)])
             });
-            return match owner {
-                Some((slot, _)) => {
-                    pass(self.apps[usize::from(slot == Slot::B)], request, CancellationToken::new())
-                        .await
-                }
+            return match own_app {
+                Some(app) => pass(app, request, CancellationToken::new()).await,
                 None => Ok(own_response(
                     StatusCode::SERVICE_UNAVAILABLE,
                     "The recording has ended. Locklab is checking its requests.",
                 )),
             };
         }
+        let (gate, [app, _]) = &self.upstreams[0];
         if is_stream(&request) {
-            self.gate.secrets().add_request(request.uri(), request.headers(), &[], Priority::Low);
-            return pass(self.apps[0], request, self.ended.clone()).await;
+            gate.secrets().add_request(request.uri(), request.headers(), &[], Priority::Low);
+            return pass(*app, request, self.ended.clone()).await;
         }
         let (reply, response) = oneshot::channel();
         self.arrivals.send(Arrival { request, port, reply }).await.ok();

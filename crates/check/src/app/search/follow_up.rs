@@ -52,14 +52,9 @@ impl Check<'_> {
             self.context.progress("Finding the source lines");
             let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
             let Finding { run, diagnosis, follow_up, .. } = &mut findings[index];
-            self.runners[0].calibration = self.calibrations[pair].clone();
-            follow_up.sources = source_probe::find(
-                &mut self.runners[0],
-                &baseline.operations,
-                run,
-                &diagnosis.culprits,
-            )
-            .await?;
+            let runner = self.placements[pair].runner(&mut self.runners);
+            follow_up.sources =
+                source_probe::find(runner, &baseline.operations, run, &diagnosis.culprits).await?;
         }
         Ok(())
     }
@@ -90,11 +85,8 @@ impl Check<'_> {
             preview(self.result());
             self.context.progress("Trying a fix");
             let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
-            self.runners[0].calibration = self.calibrations[pair].clone();
-            let fix =
-                FixTrial { runner: &mut self.runners[0], baseline, finding: &findings[index] }
-                    .run()
-                    .await?;
+            let runner = self.placements[pair].runner(&mut self.runners);
+            let fix = FixTrial { runner, baseline, finding: &findings[index] }.run().await?;
             findings[index].follow_up.fix = fix;
         }
         Ok(())

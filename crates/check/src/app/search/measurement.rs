@@ -1,6 +1,6 @@
 //! Begins the search of a pair, with as few serial runs as the pairs before it allow.
 
-use std::{collections::BTreeSet, mem, ptr};
+use std::{collections::BTreeSet, mem};
 
 use futures_util::future::try_join_all;
 
@@ -13,48 +13,65 @@ use crate::{
             statement::{footprint::Footprint, parsed::Label},
         },
         project::{operation::Operation, operation_pair::OperationPair},
-        results::{
-            check_result::CheckResult,
-            pair_result::{PairResult, Skip},
-            recording_summary::RecordingSummary,
-        },
+        results::pair_result::{PairResult, Skip},
         run::{actors::Conditions, calibration::Calibration, runner::Runner},
         search::{replay_pass, runs, serial_runs},
     },
     engine::inconclusive::{Fallible, inconclusive},
 };
 
-/// `learned` is the calibration of a pair that starts over. `None` if the pair needs no run.
+/// Why a pair gets no further turn.
+pub(super) enum End {
+    Searched,
+    /// Neither operation writes what the other one uses.
+    Independent,
+    /// B's request is refused in the state of A's.
+    Invalid,
+    /// B's request no longer succeeds even in its own state, for this reason.
+    Expired(String),
+    Failed(String),
+}
+
+/// What the runs of an operation against itself have taught.
+#[derive(Clone)]
+pub(super) struct Profile {
+    calibration: Calibration,
+    footprint: Footprint,
+    /// As A and as B, if it runs first.
+    succeeds: [bool; 2],
+    order_varies: bool,
+    is_clock_free: bool,
+}
+
+impl Profile {
+    pub(super) fn of(pair: &PairResult<'_>, calibration: &Calibration) -> Self {
+        let baseline = &pair.baseline;
+        Self {
+            calibration: calibration.clone(),
+            footprint: footprint(pair),
+            succeeds: Role::OPERATIONS
+                .map(|role| baseline.starting_with(role).outcome.succeeded.contains(&role)),
+            order_varies: baseline.order_varies,
+            is_clock_free: baseline.is_clock_free(),
+        }
+    }
+}
+
+/// `profiles` are those of two different operations. `learned` comes from a recording, or from
+/// before the pair started over. The inner error is why the pair needs no search.
 pub(super) async fn measure<'a>(
-    runners: &mut [Runner<'a>],
-    result: &mut CheckResult<'a>,
-    calibrations: &[Calibration],
+    runner: &mut Runner<'a>,
     operations: &OperationPair<'a>,
+    profiles: &[Profile],
     learned: Option<Calibration>,
-) -> Fallible<Option<PairResult<'a>>> {
-    let runner = &mut runners[0];
+) -> Fallible<Result<PairResult<'a>, End>> {
     let context = runner.testbed.context;
     context.progress(format!("Running {} without concurrency", operations.name()));
-    let own = Role::OPERATIONS.map(|role| {
-        let is_own = |(pair, _): &(&PairResult<'_>, _)| {
-            pair.baseline
-                .operations
-                .iter()
-                .all(|(_, operation)| ptr::eq(operation, operations.get(role)))
-        };
-        result
-            .pairs
-            .iter()
-            .zip(calibrations)
-            .find(is_own)
-            .filter(|_| !operations.has_one_operation())
-    });
     let mut known = None;
     if let Some(visitor) = operations.get(Role::B).recorded() {
-        runner.calibration = own
-            .into_iter()
-            .flatten()
-            .fold(learned.unwrap_or_default(), |known, (_, calibration)| known.with(calibration));
+        runner.calibration = profiles
+            .iter()
+            .fold(learned.unwrap_or_default(), |known, own| known.with(&own.calibration));
         if !operations.has_one_operation()
             && !success::is_replayed(
                 visitor,
@@ -63,38 +80,31 @@ pub(super) async fn measure<'a>(
                 &runner.ignored,
             )
         {
-            if let Some(recording) = &mut result.recording {
-                note_refusal(runner, operations.get(Role::B), recording).await?;
-            }
-            return Ok(None);
+            return explain_refusal(runner, operations.get(Role::B)).await.map(Err);
         }
         if !mem::take(&mut runner.calibration.must_watch) || !operations.has_one_operation() {
             known = serial_runs::measure_known(runner, operations.clone(), [true; 2]).await?;
         }
-    } else if let [Some((first, first_calibration)), Some((second, second_calibration))] = own {
+    } else if let [first, second] = profiles {
         if context.project.invariants.is_empty()
-            && !overlap::conflict(&footprint(first), &footprint(second))
+            && !overlap::conflict(&first.footprint, &second.footprint)
         {
-            result.independent.push(operations.clone());
-            return Ok(None);
+            return Ok(Err(End::Independent));
         }
-        let calibration = first_calibration.clone().with(second_calibration);
+        let calibration = first.calibration.clone().with(&second.calibration);
         runner.calibration = learned.clone().unwrap_or(calibration);
         runner.calibration.is_relayed |=
             operations.has_prepare() && context.project.serve.is_some();
-        let succeeds = |pair: &PairResult<'_>, role| {
-            pair.baseline.starting_with(role).outcome.succeeded.contains(&role)
-        };
+
         known = serial_runs::measure_known(
             runner,
             operations.clone(),
-            [succeeds(first, Role::A), succeeds(second, Role::B)],
+            [first.succeeds[0], second.succeeds[1]],
         )
         .await?;
         if let Some(baseline) = &mut known {
-            baseline.order_varies |= first.baseline.order_varies || second.baseline.order_varies;
-            baseline.sends_no_time =
-                first.baseline.is_clock_free() && second.baseline.is_clock_free();
+            baseline.order_varies |= first.order_varies || second.order_varies;
+            baseline.sends_no_time = first.is_clock_free && second.is_clock_free;
         }
     } else {
         runner.calibration = learned.unwrap_or_else(|| runner.calibration.general());
@@ -112,29 +122,19 @@ pub(super) async fn measure<'a>(
             baseline?
         }
     };
-    Ok(Some(PairResult::new(baseline)))
+    Ok(Ok(PairResult::new(baseline)))
 }
 
 /// A request that is refused in another one's state makes their pair invalid, but only if it still
 /// succeeds in its own.
-async fn note_refusal(
-    runner: &mut Runner<'_>,
-    operation: &Operation,
-    recording: &mut RecordingSummary,
-) -> Fallible<()> {
-    let name = operation.name.as_deref().unwrap_or_default();
+async fn explain_refusal(runner: &mut Runner<'_>, operation: &Operation) -> Fallible<End> {
     let own = OperationPair::new(runner.project(), [operation; 2]);
-    match replay_pass::replay(runner, &own, Role::B).await? {
-        Ok(_) => recording.invalid_pairs += 1,
-        Err(_) if recording.left_out.iter().any(|left_out| left_out.request == name) => {}
-        Err((_, difference)) => {
-            let reason = format!(
-                "some of its pairs did not run, because {difference}. Turn rate limits off for the check, and lengthen the lifetime of tokens"
-            );
-            recording.leave_out(name, &reason);
-        }
-    }
-    Ok(())
+    Ok(match replay_pass::replay(runner, &own, Role::B).await? {
+        Ok(_) => End::Invalid,
+        Err((_, difference)) => End::Expired(format!(
+            "some of its pairs did not run, because {difference}. Turn rate limits off for the check, and lengthen the lifetime of tokens"
+        )),
+    })
 }
 
 /// What an operation and its jobs read and write when it runs against itself.

@@ -3,6 +3,7 @@
 
 use std::net::SocketAddr;
 
+use futures_util::future::try_join_all;
 use locklab_report::counted;
 
 use crate::{
@@ -17,17 +18,17 @@ use crate::{
         proxy::public_relay::PublicRelay,
         recording::{
             recorder,
-            selection::{REPEAT_SUFFIX, Selection},
+            selection::{REPEAT_SUFFIX, Selected, Selection},
         },
         results::{pair_result::PairResult, recording_summary::LeftOut},
         run::{actors::Conditions, calibration::Calibration},
         search::{
-            pairs::{Check, OUT_OF_TIME},
+            pairs::{Check, OUT_OF_TIME, Placement},
             replay_pass,
         },
     },
     engine::{
-        inconclusive::{Fallible, inconclusive},
+        inconclusive::{Fallible, Inconclusive, inconclusive},
         text::list,
     },
 };
@@ -73,13 +74,12 @@ impl<'a> Check<'a> {
             ));
         }
         let operations = context.project.set_operations(operations(&selection));
-        let replays = context
-            .within_time(Box::pin(replay_pass::replay_all(runner, operations, &mut selection)))
-            .await;
+        let replays =
+            context.within_time(Box::pin(self.replay_requests(operations, &mut selection))).await;
         let replays =
             replays.unwrap_or_else(|| inconclusive(with_failure(OUT_OF_TIME, &selection)))?;
         for (operations, round, calibration) in plan(context.project, &selection, &replays) {
-            self.add(operations, round, Some(calibration));
+            self.turns.add(operations, round, Some(calibration));
         }
         let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
         selection.summary.checked = checked.map(|(selected, _)| selected.name.clone()).collect();
@@ -87,13 +87,59 @@ impl<'a> Check<'a> {
         Ok(())
     }
 
+    /// Returns for each request whether it replays. Further testbeds are dropped unless the same
+    /// requests replay there.
+    async fn replay_requests(
+        &mut self,
+        operations: &[Operation],
+        selection: &mut Selection,
+    ) -> Fallible<Vec<bool>> {
+        let (first, others) = self.runners.split_at_mut(1);
+        let first = &mut first[0];
+        let mut copied = Ok(());
+        for other in &mut *others {
+            copied = copied.and(other.testbed.adopt_recording(&mut first.testbed).await);
+        }
+        let calibrations = selection.selected.iter().map(|selected| selected.calibration.clone());
+        let requests = Vec::from_iter(operations.iter().zip(calibrations));
+        let warm_up = async {
+            copied?;
+            try_join_all(others.iter_mut().map(|other| replay_pass::warm_up(other, &requests)))
+                .await
+        };
+        let (replays, failures) =
+            tokio::join!(replay_pass::replay_all(first, operations, selection), warm_up);
+        let replays = replays?;
+        for other in others {
+            other.ignored = first.ignored.clone();
+            other.testbed.gate().add_background(&first.testbed.gate().borrow().background);
+            other.testbed.gate().forget_idle_statements();
+        }
+        let describe = |(index, difference): (usize, String)| {
+            let Selected { name, calibration, .. } = &selection.selected[index];
+            (replays[index] && calibration.restart_reason.is_none())
+                .then(|| format!("for {name}, {difference}"))
+        };
+        let problem = match failures {
+            Ok(failures) => failures.into_iter().flatten().find_map(describe),
+            Err(Inconclusive(reason)) => Some(reason),
+        };
+        if let Some(problem) = problem {
+            self.context.notify(&format!("Only one job runs, because the recording does not replay in another one: {problem}."));
+            self.runners.truncate(1);
+        }
+        Ok(replays)
+    }
+
     /// Restarts the application, and keeps only the pairs that have failed, to search them again.
     pub(crate) async fn repeat_failed_pairs(&mut self) -> Fallible<()> {
+        // One testbed is enough for a few pairs, and restarts sooner.
+        self.runners.truncate(1);
         self.runners[0].testbed.gate().set_rewrite(None);
         self.runners[0].testbed.recover().await?;
         let mut failed = Vec::new();
-        let pairs = self.result.pairs.iter().zip(&self.calibrations);
-        for (PairResult { baseline, .. }, calibration) in
+        let pairs = self.result.pairs.iter().zip(&self.placements);
+        for (PairResult { baseline, .. }, Placement { calibration, .. }) in
             pairs.filter(|(pair, _)| pair.failures().next().is_some())
         {
             let operations = OperationPair::new(
@@ -116,7 +162,7 @@ impl<'a> Check<'a> {
                 .retain(|name| operations().any(|(_, it)| it.name.as_ref() == Some(name)));
         }
         for (operations, calibration) in failed {
-            self.add(operations, 0, Some(calibration));
+            self.turns.add(operations, 0, Some(calibration));
         }
         self.runners[0].testbed.gate().forget_idle_statements();
         self.context.restart_clock();

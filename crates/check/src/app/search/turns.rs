@@ -1,10 +1,22 @@
 //! The order in which the pairs get their turns. It is breadth first: every pair runs its most
 //! suspicious schedules before any pair runs the others.
 
-use std::collections::VecDeque;
+use std::{cell::RefCell, collections::BTreeMap};
+
+use tokio::{
+    sync::{Mutex, MutexGuard},
+    time,
+};
 
 use crate::app::{
-    project::operation_pair::OperationPair, run::calibration::Calibration, search::schedules::Phase,
+    project::{operation::Operation, operation_pair::OperationPair},
+    results::pair_result::PairResult,
+    run::calibration::Calibration,
+    search::{
+        measurement::{End, Profile},
+        schedules::Phase,
+    },
+    waits,
 };
 
 /// How many schedules a pair runs in its first turn, and at most in a later one.
@@ -13,31 +25,47 @@ const SCHEDULES_MAX: usize = 16;
 /// A pair with a failure waits this many further rounds.
 const ROUNDS_AFTER_FAILURE: usize = 2;
 
-/// A pair whose search has not ended.
+/// The search of a pair, between two of its turns.
 pub(super) struct Turn<'a> {
     pub operations: OperationPair<'a>,
-    /// Its place among the results, once it has been measured.
-    pub pair: Option<usize>,
+    /// Its place in the plan.
+    pub number: usize,
+    /// The job of its first turn. Its serial runs have the ids and the ports of that testbed.
+    pub job: Option<usize>,
+    pub result: Option<PairResult<'a>>,
     /// `None` while it has no valid serial runs.
     pub phase: Option<Phase>,
-    /// What is known before it is measured: from a recording, or from before it had to start over.
+    /// From a recording, or from its earlier turns.
     pub calibration: Option<Calibration>,
     /// How often it has started over.
     pub restarts: usize,
-    /// How many of its known schedules are left.
-    pub remaining: usize,
+    /// How many turns it has had.
+    pub taken: usize,
+    pub end: Option<End>,
     round: usize,
-    taken: usize,
 }
 
 impl Turn<'_> {
     pub(super) fn schedules(&self) -> usize {
         (FIRST_SCHEDULES << self.taken.min(8)).min(SCHEDULES_MAX)
     }
+
+    pub(super) fn requeue(&mut self) {
+        let has_failure = self.result.iter().any(|result| result.failures().next().is_some());
+        self.taken += 1;
+        self.round += 1 + if has_failure { ROUNDS_AFTER_FAILURE } else { 0 };
+    }
 }
 
+/// A job locks a pair for its turn. The pair stays here, so that an interruption loses none.
 #[derive(Default)]
-pub(super) struct Turns<'a>(VecDeque<Turn<'a>>);
+pub(super) struct Turns<'a> {
+    pairs: Vec<Mutex<Turn<'a>>>,
+    /// For each pair, whether it has two different operations.
+    pub is_mixed: Vec<bool>,
+    /// By the name of the operation. `None` during its first turn.
+    pub profiles: RefCell<BTreeMap<Option<String>, Option<Profile>>>,
+}
 
 impl<'a> Turns<'a> {
     /// Adds a pair that gets its first turn in this round.
@@ -47,47 +75,40 @@ impl<'a> Turns<'a> {
         round: usize,
         calibration: Option<Calibration>,
     ) {
-        self.0.push_back(Turn {
+        self.is_mixed.push(!operations.has_one_operation());
+        self.pairs.push(Mutex::new(Turn {
             operations,
-            pair: None,
+            number: self.pairs.len(),
+            job: None,
+            result: None,
             phase: None,
             calibration,
             restarts: 0,
-            remaining: 0,
-            round,
             taken: 0,
-        });
+            end: None,
+            round,
+        }));
     }
 
-    /// Moves the pair whose turn it is to the front. It stays there during its turn, so that an
-    /// interruption loses no pair.
-    pub(super) fn next(&mut self) -> Option<&mut Turn<'a>> {
-        let index =
-            (0..self.0.len()).min_by_key(|index| (self.0[*index].round, self.0[*index].taken))?;
-        let turn = self.0.remove(index)?;
-        self.0.push_front(turn);
-        self.0.front_mut()
+    pub(super) fn next(&self, job: usize) -> Option<MutexGuard<'_, Turn<'a>>> {
+        let free = self.pairs.iter().filter_map(|pair| pair.try_lock().ok());
+        let open = free.filter(|turn| turn.end.is_none() && turn.job.is_none_or(|own| own == job));
+        let mut turn = open.min_by_key(|turn| (turn.round, turn.taken))?;
+        turn.job = Some(job);
+        Some(turn)
     }
 
-    pub(super) fn front(&mut self) -> Option<&mut Turn<'a>> {
-        self.0.front_mut()
-    }
-
-    /// Ends the turn at the front. Its pair gets another one.
-    pub(super) fn requeue(&mut self, has_failure: bool) {
-        if let Some(mut turn) = self.0.pop_front() {
-            turn.taken += 1;
-            turn.round += 1 + if has_failure { ROUNDS_AFTER_FAILURE } else { 0 };
-            self.0.push_back(turn);
+    /// Waits for the first turn of an operation against itself, if another job has begun it.
+    pub(super) async fn profile(&self, operation: &Operation) -> Option<Profile> {
+        loop {
+            if let Some(profile) = self.profiles.borrow().get(&operation.name)? {
+                return Some(profile.clone());
+            }
+            time::sleep(waits::TICK).await;
         }
     }
 
-    /// Ends the search of the pair at the front.
-    pub(super) fn remove(&mut self) -> Option<Turn<'a>> {
-        self.0.pop_front()
-    }
-
-    pub(super) fn iter(&self) -> impl ExactSizeIterator<Item = &Turn<'a>> {
-        self.0.iter()
+    pub(super) fn into_pairs(self) -> impl Iterator<Item = Turn<'a>> {
+        self.pairs.into_iter().map(Mutex::into_inner)
     }
 }

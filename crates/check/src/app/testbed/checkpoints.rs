@@ -23,7 +23,7 @@ pub(super) struct Checkpoint {
     size: usize,
 }
 
-#[derive(Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Checkpoints {
     pub(super) kept: BTreeMap<CheckpointId, Checkpoint>,
     /// The present state, while the recording goes on.

@@ -33,6 +33,17 @@ impl Testbed<'_> {
         Ok(())
     }
 
+    /// Takes over the checkpoints of the testbed that has just ended a recording. The rows are compared,
+    /// because each application may have written others when it started.
+    pub(crate) async fn adopt_recording(&mut self, source: &mut Self) -> Fallible<()> {
+        for (store, source) in self.stores.iter_mut().zip(&mut source.stores) {
+            store.copy_from(source).await?;
+        }
+        self.checkpoints = source.checkpoints.clone();
+        self.gate().add_background(&source.gate().borrow().background);
+        Ok(())
+    }
+
     /// Makes a checkpoint the seed. The next reset brings its keys and its files back.
     pub(crate) async fn go_to(
         &mut self,

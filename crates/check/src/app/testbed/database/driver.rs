@@ -33,6 +33,10 @@ pub(super) struct Queries {
     pub defeats_undo_log: &'static str,
     /// Each sequence, and its position.
     pub sequences: &'static str,
+    /// The same for the sequences that inserting a row does not advance, whatever their step.
+    pub detached_sequences: Option<&'static str>,
+    /// The function that hashes a text to a number.
+    pub checksum: &'static str,
     pub sessions: &'static str,
     /// The column that identifies an entry of the undo log.
     pub log_id: &'static str,

@@ -129,6 +129,8 @@ const QUERIES: Queries = Queries {
         ", IFNULL(auto_increment, 1) FROM information_schema.tables WHERE table_schema",
         in_scope!()
     ),
+    detached_sequences: None,
+    checksum: "CRC32",
     sessions: "SELECT id FROM information_schema.processlist",
     log_id: "id",
 };

@@ -166,6 +166,9 @@ const QUERIES: Queries = Queries {
     ),
     sequences: "SELECT format('%I.%I', schemaname, sequencename), coalesce(last_value, start_value - 1)
         FROM pg_sequences WHERE increment_by = 1 AND max_value >= 2147483647",
+    detached_sequences: Some("SELECT format('%I.%I', schemaname, sequencename), last_value
+        FROM pg_sequences WHERE last_value IS NOT NULL"),
+    checksum: "hashtext",
     sessions: "SELECT pid FROM pg_stat_activity",
     log_id: "ctid",
 };

@@ -263,6 +263,54 @@ impl Store {
         Ok(delta)
     }
 
+    /// Makes the present rows and sequences of another store its seed.
+    pub(crate) async fn copy_from(&mut self, source: &mut Self) -> Fallible<()> {
+        let layout = |table: &Arc<Table>| (table.name.clone(), table.columns.clone());
+        if !self.tables.iter().map(layout).eq(source.tables.iter().map(layout)) {
+            return inconclusive("its tables differ");
+        }
+        self.adopt_changes().await?;
+        let mut delta = RowDelta::default();
+        for relation in 0..self.tables.len() {
+            if self.checksum(relation).await? != source.checksum(relation).await? {
+                delta.add(&source.read_rows(relation).await?, 1);
+                delta.add(&self.read_rows(relation).await?, -1);
+            }
+        }
+        self.shift_seed(&delta).await?;
+        self.advance(&self.tables.clone(), source.read_sequences().await?).await?;
+        let Some(query) = source.database.queries().detached_sequences else { return Ok(()) };
+        for [name, position] in source.database.connection().texts(query).await? {
+            if let Some(sql) =
+                self.database.advance_sequence(&self.tables, &name, position.parse()?)
+            {
+                self.execute(&sql).await?;
+            }
+        }
+        Ok(())
+    }
+
+    async fn checksum(&mut self, relation: usize) -> Fallible<Vec<Row>> {
+        let images = self.database.select_images(&self.tables[relation]);
+        let hash = self.database.queries().checksum;
+        let sql = format!(
+            "WITH locklab_rows (image) AS ({images}) SELECT count(*), sum({hash}(image)) FROM locklab_rows"
+        );
+        self.database.connection().query(&sql).await
+    }
+
+    async fn read_rows(&mut self, relation: usize) -> Fallible<RowDelta> {
+        let table = &self.tables[relation];
+        let sql = self.database.select_images(table);
+        let images = self.database.connection().texts(&sql).await?;
+        if images.len() == ROWS_MAX {
+            return inconclusive(format!("{} has too many rows to copy", table.name));
+        }
+        let mut rows = RowDelta::default();
+        images.into_iter().for_each(|[image]| rows.add_row(relation, image.into(), 1));
+        Ok(rows)
+    }
+
     /// Changes the seed. The rows follow with the next restore.
     pub(crate) async fn shift_seed(&mut self, delta: &RowDelta) -> Fallible<()> {
         let mut statements = Vec::new();

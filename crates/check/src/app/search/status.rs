@@ -1,0 +1,140 @@
+//! What the progress line says about the whole search: pairs, findings, and the time left.
+
+use std::{cell::RefCell, collections::BTreeSet};
+
+use locklab_report::counted;
+use tokio::time::{Duration, Instant};
+
+use crate::app::{
+    model::{statement::parsed::Label, verdict::Verdict},
+    results::{finding::Finding, pair_result::PairResult},
+    search::turns::{Turn, Turns},
+    testbed::context::Context,
+};
+
+/// What the turns of a pair have cost so far.
+#[derive(Clone, Default)]
+struct Cost {
+    is_mixed: bool,
+    /// It includes the serial runs. `None` before that turn.
+    first_turn: Option<Duration>,
+    later_turns: Duration,
+    first_schedules: usize,
+    later_schedules: usize,
+    /// How many of its known schedules are left.
+    remaining: usize,
+    has_ended: bool,
+}
+
+pub(super) struct Status<'a> {
+    context: &'a Context<'a>,
+    jobs: usize,
+    costs: RefCell<Vec<Cost>>,
+    /// Each verdict with its conflicting statements, so that a cause counts once.
+    failures: RefCell<BTreeSet<(Verdict, BTreeSet<Label>)>>,
+}
+
+impl<'a> Status<'a> {
+    pub(super) fn new(context: &'a Context<'a>, jobs: usize, turns: &Turns<'_>) -> Self {
+        let costs = turns.is_mixed.iter().map(|&is_mixed| Cost { is_mixed, ..Cost::default() });
+        let status = Self {
+            context,
+            jobs,
+            costs: RefCell::new(costs.collect()),
+            failures: RefCell::default(),
+        };
+        status.show();
+        status
+    }
+
+    pub(super) fn has_failure(&self) -> bool {
+        !self.failures.borrow().is_empty()
+    }
+
+    pub(super) fn add_failure(&self, finding: &Finding) {
+        let steps = finding.diagnosis.conflicting_steps().into_iter();
+        let labels = steps.map(|step| finding.run.steps[step].statement.label()).collect();
+        self.failures.borrow_mut().insert((finding.harm.verdict, labels));
+        self.show();
+    }
+
+    pub(super) fn add_turn(&self, turn: &Turn<'_>, remaining: usize, duration: Duration) {
+        let mut costs = self.costs.borrow_mut();
+        let cost = &mut costs[turn.number];
+        let schedules = turn.result.as_ref().map_or(0, PairResult::schedules);
+        if cost.first_turn.is_none() {
+            cost.first_turn = Some(duration);
+            cost.first_schedules = schedules;
+        } else {
+            cost.later_turns += duration;
+            cost.later_schedules = schedules.saturating_sub(cost.first_schedules);
+        }
+        cost.remaining = remaining;
+        cost.has_ended = turn.end.is_some();
+        drop(costs);
+        self.show();
+    }
+
+    fn show(&self) {
+        let costs = self.costs.borrow();
+        let done = costs.iter().filter(|cost| cost.has_ended).count();
+        let mut parts = vec![
+            format!("{done} of {} done", counted(costs.len() as u64, "pair", "pairs")),
+            counted(self.failures.borrow().len() as u64, "finding", "findings"),
+        ];
+        let allowed = self.context.deadline().map(|deadline| deadline - Instant::now());
+        let estimate = work_left(&costs).map(|work| work / self.jobs as u32);
+        let left = estimate.map(|left| allowed.map_or(left, |allowed| allowed.min(left)));
+        parts.extend(left.map(|left| match left.as_secs() + 1 {
+            left @ ..120 => format!("about {left} s left"),
+            left => format!("about {} min left", left.div_ceil(60)),
+        }));
+        self.context.set_status(format!(" ({})", parts.join(", ")));
+    }
+}
+
+/// A pair that has not begun is expected to cost what those of its kind have.
+fn work_left(costs: &[Cost]) -> Option<Duration> {
+    let begun = || costs.iter().filter(|cost| cost.first_turn.is_some());
+    let rate = |part: fn(&Cost) -> (Duration, usize)| {
+        let time: Duration = begun().map(|cost| part(cost).0).sum();
+        time.checked_div(begun().map(|cost| part(cost).1 as u32).sum())
+    };
+    // About half of a first turn goes to its serial runs.
+    let schedule = rate(|cost| (cost.later_turns, cost.later_schedules))
+        .or(rate(|cost| (cost.first_turn.unwrap_or_default() / 2, cost.first_schedules)))?;
+    let rest = |cost: &Cost| schedule * cost.remaining as u32;
+    let [same, mixed] = [false, true].map(|is_mixed| {
+        let kind = || begun().filter(|cost| cost.is_mixed == is_mixed);
+        let total =
+            |cost: &Cost| cost.first_turn.unwrap_or_default() + cost.later_turns + rest(cost);
+        kind().map(total).sum::<Duration>().checked_div(kind().count() as u32)
+    });
+    let left = |cost: &Cost| match cost.first_turn {
+        Some(_) => Some(rest(cost)),
+        None => mixed.filter(|_| cost.is_mixed).or(same),
+    };
+    costs.iter().map(left).sum()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_estimate_counts_known_schedules_and_pairs_that_have_not_begun() {
+        let seconds = Duration::from_secs;
+        let mixed = Cost { is_mixed: true, ..Cost::default() };
+        let begun = Cost {
+            first_turn: Some(seconds(10)),
+            later_turns: seconds(4),
+            later_schedules: 4,
+            remaining: 6,
+            ..Cost::default()
+        };
+        assert_eq!(work_left(&[Cost::default()]), None);
+        assert_eq!(work_left(&[begun.clone(), mixed.clone()]), Some(seconds(6 + 20)));
+        let invalid = Cost { first_turn: Some(seconds(1)), ..mixed };
+        assert_eq!(work_left(&[begun, invalid, mixed]), Some(seconds(6 + 1)));
+    }
+}
