@@ -105,6 +105,8 @@ pub(crate) const SLOW_WORKER_SETTLED: Duration = Duration::from_secs(6);
 pub(crate) const RESTARTED_WORKER_SETTLED: Duration = Duration::from_millis(500);
 /// The least sleep after which a worker counts as idle: see [`Timing::idle`].
 const WORKER_IDLE: Duration = Duration::from_millis(120);
+/// A worker with at least this long between its polls is waited for only if it may have a job.
+pub(crate) const SLOW_POLL: Duration = Duration::from_secs(1);
 /// A worker that polls without sleeping is idle after this much longer.
 pub(crate) const BUSY_POLLING: Duration = Duration::from_secs(2);
 

@@ -85,6 +85,11 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     let strict_gap = caveats.gaps.first().filter(|_| check.project.is_strict && failure.is_none());
     let reason =
         reason.or_else(|| Some(format!("{}, which --strict does not accept", strict_gap?.text)));
+    // A pass has no reason, so the scope has this advice too.
+    let bottleneck =
+        check.testbed.bottleneck.iter().filter(|_| reason.is_some() || failure.is_some());
+    let advice = Vec::from_iter(bottleneck.map(|advice| format!("--time was up. {advice}")));
+    let reason = reason.into_iter().chain(advice).reduce(|one, next| format!("{one}\n{next}"));
     let (result, headline) = match (failure, &reason) {
         (Some(failure), _) => (Conclusion::Fail, failure.title.clone()),
         (None, Some(_)) => (Conclusion::Inconclusive, inconclusive_line(check, &caveats)),
@@ -101,7 +106,7 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         recording: check.recording.clone(),
         pairs,
         caveats,
-        facts: scope::facts(check),
+        facts: scope::facts(check, result == Conclusion::Pass),
     }
 }
 

@@ -43,7 +43,7 @@ pub(super) fn commands(project: &Project) -> Vec<Fact> {
     operations.chain(scripts).collect()
 }
 
-pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
+pub(super) fn facts(check: &CheckResult<'_>, is_pass: bool) -> Vec<Fact> {
     let project = check.project;
     let testbed = &check.testbed;
     let sum = |count: fn(&PairResult<'_>) -> usize| check.pairs.iter().map(count).sum::<usize>();
@@ -72,6 +72,7 @@ pub(super) fn facts(check: &CheckResult<'_>) -> Vec<Fact> {
         add("Serial runs", false, Some(serial.collect::<Vec<_>>().join("; ")));
     }
     add("Schedules", true, Some(schedules(check)));
+    add("Out of time", is_pass, testbed.bottleneck.clone());
     let Shard { number, count } = project.shard;
     add(
         "Shard",

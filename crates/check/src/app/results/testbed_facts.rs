@@ -19,6 +19,8 @@ pub(crate) struct TestbedFacts {
     /// The tables that the idle workers write.
     pub heartbeats: BTreeSet<String>,
     pub is_isolated: bool,
+    /// If the time was up, what would make the search faster.
+    pub bottleneck: Option<String>,
     /// The connections that isolation has refused, and how to allow them.
     pub refusals: Option<String>,
 }

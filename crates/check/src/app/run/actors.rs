@@ -108,6 +108,8 @@ pub(crate) struct Actors<'a, 'b> {
     pub events: Vec<Event>,
     pub performed: Vec<Performed>,
     pub longest_sleep: Duration,
+    /// How long it has waited for the polls of workers.
+    pub poll_wait: Duration,
 }
 
 impl<'a, 'b> Actors<'a, 'b> {
@@ -143,6 +145,7 @@ impl<'a, 'b> Actors<'a, 'b> {
             events: Vec::new(),
             performed: Vec::new(),
             longest_sleep: Duration::ZERO,
+            poll_wait: Duration::ZERO,
         };
         // Otherwise the second program would boot while the first holds a lease.
         let boots = !plan.pauses.is_empty() && actors.testbed.commands.project.serve.is_none();
@@ -519,12 +522,12 @@ impl System for Actors<'_, '_> {
         let is_uncontended = self.plan.slots().filter(|other| *other != slot).all(is_stuck);
         self.delay(index).await;
         self.performed.push(Performed { index, position: Position(actor), is_uncontended });
-        self.progress += 1;
         *self.repeats[slot]
             .entry(self.traffic.borrow().steps[index].statement.label())
             .or_default() += 1;
         self.states[slot].is_stalled = false;
         self.send(index);
+        self.progress += usize::from(self.may_wake_worker(index));
         self.settle().await
     }
 
@@ -559,7 +562,9 @@ impl System for Actors<'_, '_> {
         loop {
             if slots.iter().all(|slot| slot.is_worker() && !self.is_busy_worker(*slot)) {
                 let since = *self.watched_since.get_or_insert_with(Instant::now);
-                if !self.conditions.is_watched || since.elapsed() >= waits::LATE_WORK {
+                let is_watched =
+                    self.conditions.is_watched && (self.progress > 0 || self.conditions.is_warm_up);
+                if !is_watched || since.elapsed() >= waits::LATE_WORK {
                     return Ok(None);
                 }
             }

@@ -50,6 +50,8 @@ pub(crate) struct Runner<'a> {
     /// How many runs it has made, and how long they took without their watches.
     pub runs: u32,
     pub busy: Duration,
+    /// The part of that in which it waited for the polls of workers.
+    pub poll_wait: Duration,
 
     /// Whether the applications may hold values from a run, which a restore does not remove.
     has_cached_state: bool,
@@ -64,6 +66,7 @@ impl<'a> Runner<'a> {
             calibration: Calibration::default(),
             runs: 0,
             busy: Duration::ZERO,
+            poll_wait: Duration::ZERO,
 
             has_cached_state: false,
         }
@@ -246,7 +249,8 @@ impl<'a> Runner<'a> {
         let may_hang =
             fault.is_some_and(|it| matches!(it.kind, FaultKind::Rejection | FaultKind::WriteError));
         let trace = trace.or_else(|error| if may_hang { Ok(no_trace()) } else { Err(error) })?;
-        let Actors { states, exited, events, performed, longest_sleep, .. } = actors;
+        let Actors { states, exited, events, performed, longest_sleep, poll_wait, .. } = actors;
+        self.poll_wait += poll_wait;
         let (steps, exchanges) = self.testbed.gate().end_run();
         let mut endings = BTreeMap::new();
         for role in Role::OPERATIONS.into_iter().filter(|role| plan.order.contains(role)) {

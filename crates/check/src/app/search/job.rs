@@ -11,6 +11,7 @@ use crate::{
         results::finding::Finding,
         run::runner::Runner,
         search::{
+            bottleneck,
             measurement::{self, End, Profile},
             schedules::{Announce, Phase, Search},
             status::Status,
@@ -41,6 +42,7 @@ pub(super) struct Job<'j, 'a> {
 impl<'a> Job<'_, 'a> {
     pub(super) async fn run(mut self) -> Fallible<()> {
         let context = self.runners[0].testbed.context;
+        let mut has_named_polls = self.number > 0;
         while self.end().is_none_or(|end| Instant::now() < end)
             && let Some(mut turn) = self.turns.next(self.number)
         {
@@ -66,6 +68,12 @@ impl<'a> Job<'_, 'a> {
             };
             self.status.add_turn(&turn, remaining, started.elapsed());
             turn.requeue();
+            if let Some(advice) =
+                bottleneck::slow_polls(&self.runners[0]).filter(|_| !has_named_polls)
+            {
+                context.notify(&format!("{advice}."));
+                has_named_polls = true;
+            }
         }
         Ok(())
     }

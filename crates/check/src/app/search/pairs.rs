@@ -9,12 +9,14 @@ use crate::{
     app::{
         model::ids::{Role, Slot},
         project::{
-            operation_pair::OperationPair, recorded_request::RecordedRequest, settings::Project,
+            jobs, operation_pair::OperationPair, recorded_request::RecordedRequest,
+            settings::Project,
         },
         recording::saved_requests::SavedRequest,
         results::{check_result::CheckResult, pair_result::Skip, testbed_facts::TestbedFacts},
         run::{calibration::Calibration, enqueueing::may_enqueue, runner::Runner},
         search::{
+            bottleneck::{self, CpuTicks},
             job::Job,
             measurement::End,
             schedules::Announce,
@@ -101,6 +103,7 @@ impl<'a> Check<'a> {
         self.placements.clear();
         self.result.unchecked.clear();
         self.result.aborted = None;
+        self.result.testbed.bottleneck = None;
         if let Some(recording) = &mut self.result.recording {
             recording.invalid_pairs = 0;
             recording.unreached_pairs = 0;
@@ -131,6 +134,7 @@ impl<'a> Check<'a> {
             heartbeats: testbed.heartbeats.clone(),
             is_isolated: isolation::is_active(),
             refusals: refusals(),
+            bottleneck: self.result.testbed.bottleneck.take(),
         };
         &self.result
     }
@@ -139,6 +143,7 @@ impl<'a> Check<'a> {
     pub(crate) async fn search(&mut self, announce: Announce<'_>) -> Fallible<()> {
         let context = self.context;
         context.start_clock();
+        let ticks = CpuTicks::now();
         // A recording has many pairs, so each job takes its own. Otherwise, all jobs share each pair.
         let width = if self.result.recording.is_some() { 1 } else { self.runners.len() };
         let status = Status::new(context, self.runners.len() / width, &self.turns);
@@ -146,7 +151,14 @@ impl<'a> Check<'a> {
             Job { number, runners, turns: &self.turns, status: &status, announce }.run()
         });
         context.within_time(Box::pin(try_join_all(jobs))).await.transpose()?;
-        if self.collect(true) && self.result.recording.is_none() {
+        if !self.collect(true) {
+            let project = context.project;
+            let ticks = ticks.zip(CpuTicks::now()).filter(|_| project.files.is_empty());
+            let idle =
+                ticks.and_then(|(start, end)| start.idle_cores(&end, jobs::cores(), project.jobs));
+            self.result.testbed.bottleneck =
+                self.runners.iter().find_map(bottleneck::slow_polls).or(idle);
+        } else if self.result.recording.is_none() {
             self.require_evidence().await?;
         }
         Ok(())

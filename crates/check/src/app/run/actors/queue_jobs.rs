@@ -10,9 +10,12 @@ use crate::{
         model::{
             history::Event,
             ids::Slot,
+            overlap,
             statement::{parsed::Label, sql_facts::Kind},
-            step::Stage,
+            step::{Stage, Step, StepIndex},
         },
+        proxy::{gate::Traffic, idle_log::IdleStatement},
+        run::enqueueing,
         waits,
     },
     engine::{inconclusive::Fallible, scheduler::State},
@@ -83,12 +86,43 @@ impl Actors<'_, '_> {
                 self.await_change(slot, Duration::ZERO).await?;
             } else if self.find_step(slot, |it| it.stage == Stage::Answered).is_none() {
                 self.await_change(slot, waits::TICK).await?;
+                if !has_job && self.polls_slowly() {
+                    self.poll_wait += waited.elapsed();
+                }
             }
             // Time spent waiting for a core is no sleep, so a loaded machine does not end a job.
             if self.is_asleep(slot) {
                 sleep += waited.elapsed().min(2 * waits::TICK);
             }
         }
+    }
+
+    fn polls_slowly(&self) -> bool {
+        let traffic = self.traffic.borrow();
+        traffic.polls.period >= waits::SLOW_POLL
+            && Slot::WORKERS.iter().all(|slot| traffic.clients[*slot].blocked == 0)
+    }
+
+    /// Whether a step may change what a poll finds. If polls are frequent, every step is taken to.
+    pub(super) fn may_wake_worker(&self, index: StepIndex) -> bool {
+        // `prepare` may have enqueued a job too.
+        if !self.polls_slowly() || self.operations.has_prepare() && self.progress == 0 {
+            return true;
+        }
+        let Traffic { steps, worker_idle, polls, .. } = &*self.traffic.borrow();
+        let step = &steps[index];
+        let fetches = || polls.labels.iter().filter_map(|label| worker_idle.0.get(label));
+        let enqueues = |step: &Step| {
+            let is_seen = |poll: &IdleStatement| {
+                overlap::conflict(&step.statement.footprint, &poll.statement.footprint)
+            };
+            enqueueing::may_enqueue(step, worker_idle)
+                || step.statement.may_change() && fetches().any(is_seen)
+        };
+        let mut own = steps.iter().filter(|other| other.slot == step.slot);
+        step.slot.is_worker()
+            || enqueues(step)
+            || step.statement.kind == Kind::End && own.any(enqueues)
     }
 
     fn is_idle(
@@ -98,10 +132,14 @@ impl Actors<'_, '_> {
         sleep: Duration,
         polled: &BTreeSet<Label>,
     ) -> bool {
+        // Both workers poll the same queue.
+        let is_queue_empty = self.polls_slowly()
+            && Slot::WORKERS.into_iter().any(|other| !self.is_busy_worker(other));
         let traffic = self.traffic.borrow();
         let client = &traffic.clients[slot];
         let polls = &traffic.polls;
         let has_looked = client.blocked > 0
+            || is_queue_empty
             || polls.periodic.is_subset(polled)
             || sleep > 2 * polls.period + self.timing.idle();
         let has_rested = sleep >= self.timing.idle()
