@@ -11,8 +11,9 @@
 //!   verdict.
 //! - Before a finding is reported, the serial runs are repeated, and the finding is replayed.
 //! - A fix is called verified only after a search with it.
-//! - Whatever a pass has not seen is a *gap*, and whatever it has forgiven an *excuse*. Both are
-//!   in the report.
+//! - Whatever a pass has not seen is a *gap*, which the report names.
+//! - Only a row of `judge/tolerances.rs` forgives a difference. The report counts the schedules that
+//!   needed an *excuse*, but not those with a difference that most correct programs have.
 //! - No operation runs until the setup has used the test database.
 
 mod diagnosis;

@@ -1,4 +1,5 @@
 //! The table of anomalies. An anomaly names how a run went wrong, and never changes its verdict.
+//! The search only uses `MissingRow` to confirm an error with fewer runs.
 
 use serde::Serialize;
 

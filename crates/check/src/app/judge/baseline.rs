@@ -7,7 +7,7 @@ use crate::{
         judge::{
             evidence::{Entry, Evidence},
             observation::Observer,
-            outcome::Run,
+            outcome::{Run, UnhandledError},
             references::References,
             repeatability,
             worker_names::WorkerNames,
@@ -152,6 +152,12 @@ impl<'a> Baseline<'a> {
         Role::OPERATIONS
             .into_iter()
             .all(|first| self.starting_with(first).steps.iter().any(uses_it))
+    }
+
+    /// Whether an operation has this error in a serial run, in either role.
+    pub(crate) fn has_error(&self, role: Role, error: &UnhandledError) -> bool {
+        let is_same = |other: Role| other == role || self.operations.has_one_operation();
+        self.references.errors.iter().any(|(other, known)| is_same(*other) && known == error)
     }
 
     /// Whether a race could leave a trace.

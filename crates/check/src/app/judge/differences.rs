@@ -1,4 +1,5 @@
-//! Lists every way in which a run differs from one serial order. Nothing is forgiven here.
+//! Lists every way in which a run differs from one serial order. What varies between serial
+//! runs, such as an id or a time, is no difference. Nothing else is forgiven here.
 
 use std::cell::LazyCell;
 
@@ -43,6 +44,8 @@ pub(super) enum Difference {
     InsertOrder,
     /// In the response of an operation that succeeded.
     Reply(RecordDiff),
+    /// Each reply fits, but not under the renaming of the rows.
+    ReplyRenaming,
     /// In the value of a Redis key.
     KeyValue(RecordDiff),
     ExtraKey(KeyId),
@@ -76,9 +79,13 @@ fn in_records(outcome: &Outcome, Reference { pattern, .. }: &Reference) -> Vec<D
         return Vec::new();
     }
     if pattern.matches(sample, false) {
+        let diffs = pattern.differences(sample, true);
+        if diffs.is_empty() {
+            return vec![Difference::ReplyRenaming];
+        }
         // Only a success has a reply, so an extra or a missing one is listed with the endings.
-        let diffs = pattern.differences(sample, true).into_iter();
-        let changed = diffs.filter(|diff| matches!(diff.kind, DiffKind::Changed { .. }));
+        let changed =
+            diffs.into_iter().filter(|diff| matches!(diff.kind, DiffKind::Changed { .. }));
         return changed.map(Difference::Reply).collect();
     }
     match pattern.differences(sample, false) {
@@ -145,9 +152,15 @@ fn in_keys<'a>(
 }
 
 fn in_messages(outcome: &Outcome, reference: &Reference) -> Vec<Difference> {
-    let samples: Vec<Sample<'_>> = reference.samples.iter().map(Outcome::message_sample).collect();
-    // Without a pattern, their number varies even without concurrency.
-    let pattern = Pattern::learn(&samples).filter(|it| !it.matches(outcome.message_sample(), true));
+    let mut samples: Vec<Sample<'_>> =
+        reference.samples.iter().map(Outcome::message_sample).collect();
+    // Their number may vary even without concurrency.
+    let has_as_many = |sample: &Sample<'_>| sample.records.len() == outcome.messages.len();
+    if samples.iter().any(has_as_many) {
+        samples.retain(has_as_many);
+    }
+    let pattern = Pattern::learn(&samples).or_else(|| Pattern::learn(&samples[..1]));
+    let pattern = pattern.filter(|it| !it.matches(outcome.message_sample(), true));
     let diffs = pattern.iter().flat_map(|it| it.differences(outcome.message_sample(), false));
     diffs.map(|diff| Difference::Message(diff.name)).collect()
 }

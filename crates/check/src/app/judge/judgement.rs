@@ -145,6 +145,9 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         Difference::InsertOrder => Consequence::Harm(Verdict::InsertOrder, None),
         Difference::Reply(diff) => Consequence::Harm(Verdict::Reply, Some(diff)),
         Difference::KeyValue(diff) => Consequence::Harm(Verdict::Cache, Some(diff)),
+        Difference::ReplyRenaming => {
+            Consequence::Gap(Gap::UncomparedValue, "the ids in a reply".to_owned())
+        }
         Difference::ExtraKey(key) => key_gap(&key, "which no serial run with these rows leaves"),
         Difference::MissingKey(key) => key_gap(&key, "which is gone with what was added to it"),
         Difference::Message(name) => Consequence::Gap(Gap::UncomparedEffect, name),

@@ -1,4 +1,4 @@
-//! What a run left behind, as typed data. Verdicts depend on nothing else.
+//! What a run left behind, in the form in which the judge compares it.
 
 use std::{
     collections::{BTreeMap, BTreeSet},

@@ -1,6 +1,6 @@
 //! The outcomes of the serial runs, which define the correct ones.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use crate::{
     app::{
@@ -56,13 +56,13 @@ impl Reference {
 #[derive(Clone, Default)]
 pub(crate) struct References {
     pub all: Vec<Reference>,
-    pub errors: BTreeSet<UnhandledError>,
+    pub errors: BTreeSet<(Role, UnhandledError)>,
 }
 
 impl References {
     /// Adds the outcome of a serial run. Returns whether its order has not had such an outcome.
     pub(crate) fn add(&mut self, plan: &Plan, outcome: &Outcome) -> bool {
-        self.errors.extend(outcome.errors.values().cloned());
+        self.errors.extend(outcome.errors.clone());
         for reference in &mut self.all {
             if reference.plan != *plan || *reference.succeeded() != outcome.succeeded {
                 continue;
@@ -136,13 +136,6 @@ impl References {
         };
         let own = updates(outcome);
         self.peers(outcome).filter(|it| !own.is_empty() && updates(&it.samples[0]) == own).collect()
-    }
-
-    /// The errors of an outcome that no serial run has.
-    pub(crate) fn new_errors(&self, outcome: &Outcome) -> BTreeMap<Role, UnhandledError> {
-        let mut errors = outcome.errors.clone();
-        errors.retain(|_, error| !self.errors.contains(error));
-        errors
     }
 
     /// The reference from which an outcome that matches none differs least.

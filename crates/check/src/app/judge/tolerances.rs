@@ -82,12 +82,12 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
     },
     Tolerance {
         excuse: None,
-        reason: "after an injected database error, an operation failed, or lost no row and no call",
+        reason: "after an injected database error, an operation failed, or did all of its work",
         admits: is_handled_write_error,
     },
     Tolerance {
         excuse: None,
-        reason: "an operation ended with an error that a serial run has too",
+        reason: "an operation ended with an error that it also has in a serial run",
         admits: is_serial_error,
     },
     Tolerance {
@@ -176,7 +176,7 @@ fn is_handled_write_error(comparison: &Comparison<'_>, difference: &Difference) 
     let is_loss = match difference {
         // A record of the error is no loss.
         Difference::Data(diff) => !matches!(diff.kind, DiffKind::Extra { .. }),
-        _ => false,
+        other => matches!(other, Difference::Renaming | Difference::Invariant),
     };
     comparison.experiment == Experiment::FailedWrite
         && !(is_loss && comparison.run.outcome.succeeded.contains(&Role::A))
@@ -184,8 +184,8 @@ fn is_handled_write_error(comparison: &Comparison<'_>, difference: &Difference) 
 
 fn is_serial_error(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Difference::Error(role) = difference else { return false };
-    let error = comparison.run.outcome.errors.get(role);
-    error.is_some_and(|error| comparison.baseline.references.errors.contains(error))
+    let Some(error) = comparison.run.outcome.errors.get(role) else { return false };
+    comparison.baseline.has_error(*role, error)
 }
 
 fn is_reported_conflict(comparison: &Comparison<'_>, difference: &Difference) -> bool {
@@ -269,14 +269,15 @@ fn is_abort(comparison: &Comparison<'_>, difference: &Difference) -> bool {
 
 /// Code that sees a conflict may say so, in words that no serial run needs.
 fn is_conflict_reply(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Difference::Reply(diff) = difference else { return false };
     let outcome = &comparison.run.outcome;
     let reports_conflict = |reply: &Record| {
         let mut references = comparison.baseline.references.all.iter();
-        reply.source == Source::Reply
+        (reply.source, &reply.name) == (Source::Reply, &diff.name)
             && outcome.contended.iter().any(|role| role.letter() == reply.name)
             && !references.any(|reference| reference.pattern.knows_reply(reply, outcome.clock))
     };
-    matches!(difference, Difference::Reply(_)) && outcome.records.iter().any(reports_conflict)
+    outcome.records.iter().any(reports_conflict)
 }
 
 fn is_cache_miss(comparison: &Comparison<'_>, difference: &Difference) -> bool {

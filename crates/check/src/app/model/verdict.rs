@@ -60,7 +60,9 @@ impl Verdict {
     /// an error, because the user may allow or accept only them.
     pub(crate) fn subsumes(self, other: Self) -> bool {
         match other {
-            Self::Invariant => matches!(self, Self::Race | Self::LeaseExpired | Self::Retry),
+            Self::Invariant => {
+                matches!(self, Self::Race | Self::LeaseExpired | Self::Retry | Self::LostEvent)
+            }
             Self::Leftover => self == Self::Invariant,
             Self::Error => self == Self::Deadlock,
             Self::Constraint | Self::InsertOrder | Self::Reply | Self::Cache => self <= Self::Error,

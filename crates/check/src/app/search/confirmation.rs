@@ -139,7 +139,9 @@ async fn control_runs(
     run: &Run,
 ) -> Fallible<Vec<Run>> {
     let mut controls = Vec::new();
-    for role in baseline.references.new_errors(&run.outcome).into_keys() {
+    for (&role, _) in
+        run.outcome.errors.iter().filter(|(role, error)| !baseline.has_error(**role, error))
+    {
         let delays = delays(run, role);
         // An error of the database has its cause on record.
         if !delays.is_empty() && run.steps_of(role).all(|step| step.reply.conflict().is_none()) {

@@ -20,8 +20,8 @@ use crate::app::{
         verdict::Verdict,
     },
     project::{
-        cli_flags::CheckAppArgs, ignored_data::Ignored, operation_pair::OperationPair,
-        settings::Project,
+        cli_flags::CheckAppArgs, ignored_data::Ignored, operation::Operation,
+        operation_pair::OperationPair, settings::Project,
     },
 };
 
@@ -156,6 +156,45 @@ fn replies_must_come_from_one_serial_order_unless_they_report_a_conflict() {
         let outcome = Outcome { contended, ..replying(&[(Role::A, "seat 2"), (Role::B, reply)]) };
         assert_eq!(verdicts(&baseline, &outcome), expected, "{reply}");
     }
+}
+
+#[test]
+fn the_conflict_of_one_operation_does_not_excuse_the_reply_of_the_other() {
+    let replying = |texts: [&str; 2]| {
+        with(
+            sales(&Role::OPERATIONS),
+            &[record(Source::Reply, "A", texts[0]), record(Source::Reply, "B", texts[1])],
+        )
+    };
+    let outcome = Outcome { contended: [Role::B].into(), ..replying(["wrong", "retried"]) };
+    assert_eq!(verdicts(&baseline_of(|_| replying(["ok", "ok"])), &outcome), [Verdict::Reply]);
+}
+
+#[test]
+fn the_serial_error_of_one_operation_does_not_excuse_that_of_another() {
+    let failing = |role: Role| Outcome {
+        errors: [(role, UnhandledError::ServerError)].into(),
+        ..sales(&[role.other()])
+    };
+    let mut baseline =
+        baseline_of(
+            |order| if order == Role::OPERATIONS { failing(Role::B) } else { sales(order) },
+        );
+    assert_eq!(verdicts(&baseline, &failing(Role::A)), []);
+    let first = baseline.operations.get(Role::A);
+    let other = Box::leak(Box::new(Operation { name: Some("other".to_owned()), ..first.clone() }));
+    baseline.operations = OperationPair::new(baseline.operations.project, [first, other]);
+    assert_eq!(verdicts(&baseline, &failing(Role::A)), [Verdict::Error]);
+}
+
+#[test]
+fn a_success_after_a_failed_write_must_keep_the_invariants() {
+    let violation = Some(Violation { query: String::new(), rows: Vec::new() });
+    let outcome = Outcome { violation, ..sales(&[Role::A]) };
+    assert_eq!(
+        harms_of(&last_unit(), &outcome, Experiment::FailedWrite)[0].verdict,
+        Verdict::Invariant
+    );
 }
 
 #[test]
