@@ -6,6 +6,6 @@ mod queue;
 pub(crate) mod recorder;
 mod relayed_request;
 mod routes;
-mod row_use;
+pub(crate) mod row_use;
 pub(crate) mod saved_requests;
 pub(crate) mod selection;

@@ -63,10 +63,16 @@ impl RowUse {
         }
         for step in run.steps.iter().take(CELLS_MAX) {
             let Statement { tables, clauses, footprint, kind, .. } = &step.statement;
-            let conditions = BTreeSet::from_iter(
+            let mut conditions = BTreeSet::from_iter(
                 clauses.conditions().map(|(column, value)| format!("{column}={value}")),
             );
-            for table in tables.iter().filter(|_| !conditions.is_empty()) {
+            // A read without a key is unlikely to overlap a write, but can close a cycle.
+            conditions.insert(String::new());
+            for table in tables.iter().filter(|_| {
+                !step.statement.is_insert()
+                    || step.statement.facts.has_select
+                    || conditions.len() > 1
+            }) {
                 used.0.entry(table.clone()).or_default().read.insert(table, &conditions);
             }
             if *kind == Kind::Redis {
@@ -82,9 +88,16 @@ impl RowUse {
     }
 }
 
-/// The pairs of requests in which one writes a row that the other writes, or reads by a key. Each
-/// has the index of the earlier request first. The likeliest to race come first.
-pub(super) fn pairs(uses: &[&RowUse]) -> Vec<[usize; 2]> {
+pub(crate) struct SharingPair {
+    /// The earlier request comes first.
+    pub indexes: [usize; 2],
+    /// Whether each of the two may depend on the other, as in any race.
+    pub may_form_cycle: bool,
+}
+
+/// The pairs of requests in which one writes a row that the other writes, or reads by a key. The
+/// likeliest to race come first.
+pub(super) fn pairs(uses: &[&RowUse]) -> Vec<SharingPair> {
     let mut writers: BTreeMap<&String, f64> = BTreeMap::new();
     for (table, used) in uses.iter().flat_map(|used| &used.0) {
         *writers.entry(table).or_default() +=
@@ -94,6 +107,7 @@ pub(super) fn pairs(uses: &[&RowUse]) -> Vec<[usize; 2]> {
     for (later, second) in uses.iter().enumerate() {
         for (earlier, first) in uses[..later].iter().enumerate() {
             let mut weights = [0.0_f64; 3];
+            let mut shared_tables = [0; 3];
             for (table, one) in &first.0 {
                 let Some(other) = second.0.get(table) else { continue };
                 let sets = [
@@ -101,19 +115,20 @@ pub(super) fn pairs(uses: &[&RowUse]) -> Vec<[usize; 2]> {
                     (&other.read, &one.written),
                     (&one.read, &other.written),
                 ];
-                for (weight, (used, written)) in weights.iter_mut().zip(sets) {
-                    if overlap(Access::Set(used), Access::Set(written)) >= Overlap::Possible {
+                for (kind, (used, written)) in sets.into_iter().enumerate() {
+                    let overlap = overlap(Access::Set(used), Access::Set(written));
+                    shared_tables[kind] += usize::from(overlap != Overlap::None);
+                    if overlap >= Overlap::Possible {
                         // A table that nearly every request writes says little about a pair.
-                        *weight = weight.max(1.0 / writers[table]);
+                        weights[kind] = weights[kind].max(1.0 / writers[table]);
                     }
                 }
             }
             let [both, one, other] = weights;
-            // Each depends on the other in any race, so a use in both directions counts most.
-            pairs.push((
-                2.0 * both + 2.0 * one.min(other) + 0.25 * one.max(other),
-                [earlier, later],
-            ));
+            let may_form_cycle = both > 0.0 || shared_tables[1] > 0 && shared_tables[2] > 0;
+            // A use in both directions counts most.
+            let score = 2.0 * both + 2.0 * one.min(other) + 0.25 * one.max(other);
+            pairs.push((score, SharingPair { indexes: [earlier, later], may_form_cycle }));
         }
     }
     pairs.retain(|(score, _)| *score > 0.0);

@@ -18,7 +18,7 @@ use crate::app::{
     },
     recording::{
         routes::Routes,
-        row_use::{self, RowUse},
+        row_use::{self, RowUse, SharingPair},
     },
     results::recording_summary::RecordingSummary,
     run::calibration::Calibration,
@@ -320,7 +320,7 @@ impl Selection {
 
     /// The pairs of different requests, as indexes in the order of the recording: the first and the last
     /// of a kind, and then those that share a row.
-    pub(crate) fn pairs(&self) -> Vec<[usize; 2]> {
+    pub(crate) fn pairs(&self) -> Vec<SharingPair> {
         let request = |index: usize| &self.selected[index].request;
         let (repeats, firsts): (Vec<usize>, Vec<usize>) =
             (0..self.selected.len()).partition(|index| request(*index).is_repeat);
@@ -331,8 +331,11 @@ impl Selection {
             (&one.uri, &one.headers, &one.body) != (&other.uri, &other.headers, &other.body)
         };
         let uses = Vec::from_iter(firsts.iter().map(|index| &self.selected[*index].row_use));
-        let sharing = row_use::pairs(&uses).into_iter().map(|pair| pair.map(|index| firsts[index]));
-        repeats.into_iter().map(with_first).filter(differ).chain(sharing).collect()
+        let sharing = row_use::pairs(&uses)
+            .into_iter()
+            .map(|pair| SharingPair { indexes: pair.indexes.map(|index| firsts[index]), ..pair });
+        let alike = repeats.into_iter().map(with_first).filter(differ);
+        alike.map(|indexes| SharingPair { indexes, may_form_cycle: true }).chain(sharing).collect()
     }
 
     /// How many of the selected requests are checked first.

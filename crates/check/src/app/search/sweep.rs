@@ -18,6 +18,7 @@ use crate::{
         proxy::public_relay::PublicRelay,
         recording::{
             recorder,
+            row_use::SharingPair,
             selection::{REPEAT_SUFFIX, Selected, Selection},
         },
         results::{pair_result::PairResult, recording_summary::LeftOut},
@@ -36,6 +37,8 @@ use crate::{
 /// The round in which different requests get their first turn. By then, each request has run its
 /// six most suspicious schedules against itself.
 const SHARED_ROW_ROUND: usize = 2;
+/// Likewise if only one of the two writes what the other uses.
+const ONE_WAY_ROUND: usize = 4;
 /// Likewise for the requests that seem to write only in passing.
 const INCIDENTAL_ROUND: usize = 6;
 
@@ -192,12 +195,14 @@ pub(super) fn plan<'a>(
         pairs.push((operations([index, partner]), 0, calibration(index)));
     }
     // Both run in the state before the first of the two.
-    for [earlier, later] in
-        selection.pairs().into_iter().filter(|pair| pair.iter().all(|index| replays[*index]))
-    {
+    for SharingPair { indexes: [earlier, later], may_form_cycle } in selection.pairs() {
+        if !replays[earlier] || !replays[later] {
+            continue;
+        }
+        let round = if may_form_cycle { SHARED_ROW_ROUND } else { ONE_WAY_ROUND };
         for pair in [[later, earlier], [earlier, later]] {
             let calibration = calibration(earlier).with(&calibration(later));
-            pairs.push((operations(pair), SHARED_ROW_ROUND, calibration));
+            pairs.push((operations(pair), round, calibration));
         }
     }
     for (operations, round, _) in &mut pairs {
