@@ -18,6 +18,7 @@ mod session;
 mod smtp;
 mod socket;
 pub(crate) mod socket_owner;
+mod statement_cache;
 pub(crate) mod stub;
 
 use std::{

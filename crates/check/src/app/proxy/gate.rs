@@ -8,6 +8,7 @@ use std::{
 };
 
 use enum_map::EnumMap;
+use parking_lot::Mutex;
 use tokio::{sync::watch, time::Duration};
 
 use crate::app::{
@@ -23,7 +24,10 @@ use crate::app::{
         step::{SessionId, Stage, Step, StepIndex, Tampering},
     },
     project::secrets::Secrets,
-    proxy::{cookie_jar::CookieJar, database_guard::DatabaseGuard, idle_log::IdleLog},
+    proxy::{
+        cookie_jar::CookieJar, database_guard::DatabaseGuard, idle_log::IdleLog,
+        statement_cache::StatementCache,
+    },
 };
 
 /// The most statements of one run.
@@ -100,6 +104,7 @@ impl Polls {
 pub(crate) struct Traffic {
     /// `None` until the schema is known.
     pub catalog: Option<Arc<Catalog>>,
+    pub(super) statements: Mutex<StatementCache>,
     /// The database server, which moves when it is restored from a copy.
     pub database: Option<SocketAddr>,
     /// Present if that server is the user's.
@@ -445,7 +450,10 @@ impl Gate {
     }
 
     pub(crate) fn set_catalog(&self, catalog: Catalog) {
-        self.update(|traffic| traffic.catalog = Some(Arc::new(catalog)));
+        self.update(|traffic| {
+            traffic.catalog = Some(Arc::new(catalog));
+            traffic.statements = Mutex::default();
+        });
     }
 
     pub(crate) fn set_polls(&self, polls: Polls) {

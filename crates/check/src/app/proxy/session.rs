@@ -1,6 +1,6 @@
 //! One connection through a proxy, and how its statements pass the gate.
 
-use std::{mem, net::SocketAddr, sync::Arc};
+use std::{mem, net::SocketAddr};
 
 use tokio::time::{Duration, Instant};
 
@@ -102,8 +102,8 @@ impl Session {
     /// `None` during the setup, whose statements are not looked at.
     pub(crate) fn parse(&self, batch: &[Query], dialect: Dialect) -> Option<Statement> {
         self.slot?;
-        let catalog = Arc::clone(self.gate.borrow().catalog.as_ref()?);
-        Some(Statement::sql(batch, dialect, &catalog))
+        let traffic = self.gate.borrow();
+        Some(traffic.statements.lock().parse(batch, dialect, traffic.catalog.as_ref()?))
     }
 
     /// The user's deferrable triggers that a statement may have queued, quoted for SQL.

@@ -170,13 +170,15 @@ impl Statement {
         let parsed: Vec<Sql<'_>> =
             batch.iter().map(|(text, _)| Sql::parse(text, dialect)).collect();
         let parts: Vec<Vec<Word>> = parsed.iter().flat_map(Sql::words).collect();
-        let kinds = || parts.iter().map(|words| classify(words, catalog));
+        let kinds: Vec<Kind> = parts.iter().map(|words| classify(words, catalog)).collect();
+        let kinds = || kinds.iter().copied();
         let display = |is_short| {
             let texts = parsed.iter().zip(batch).map(|(sql, it)| sql.display(&it.1, is_short));
             texts.collect::<Vec<_>>().join("; ")
         };
-        let main = parsed.iter().zip(batch).rfind(|(sql, _)| {
-            sql.words().iter().any(|words| classify(words, catalog) >= Kind::Read)
+        let main = parsed.iter().zip(batch).rfind(|(sql, _)| match batch {
+            [_] => kinds().any(|kind| kind >= Kind::Read),
+            _ => sql.words().iter().any(|words| classify(words, catalog) >= Kind::Read),
         });
         let names = parts.iter().flatten().map(|word| &word.name);
         let normalized = [&catalog.tables, &BTreeSet::new()].map(|tables| {

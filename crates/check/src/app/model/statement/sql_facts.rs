@@ -214,7 +214,8 @@ fn has_phrase(words: &[Word], phrase: &str) -> bool {
     let is_at = |start: usize| {
         (start..).zip(phrase.split(' ')).all(|(index, expected)| keyword(words, index) == expected)
     };
-    (0..words.len()).any(is_at)
+    let first = phrase.split(' ').next().unwrap_or_default();
+    words.iter().enumerate().any(|(start, word)| word.name == first && is_at(start))
 }
 
 fn names_any(words: &[Word], names: &BTreeSet<String>) -> bool {
