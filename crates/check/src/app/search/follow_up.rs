@@ -1,5 +1,9 @@
 //! Finds the source lines of the findings, and then tries their fixes.
 
+use std::collections::BTreeMap;
+
+use futures_util::future::try_join_all;
+
 use crate::{
     app::{
         diagnosis::explanation::FixResult,
@@ -9,7 +13,11 @@ use crate::{
             finding::Finding,
             pair_result::PairResult,
         },
-        search::{fix_trial::FixTrial, pairs::Check, source_probe},
+        search::{
+            fix_trial::FixTrial,
+            pairs::{Check, Placement},
+            source_probe,
+        },
     },
     engine::inconclusive::Fallible,
 };
@@ -47,16 +55,30 @@ impl Check<'_> {
         places.into_iter().take(LOCATED_MAX).map(|(_, place)| place).collect()
     }
 
+    /// Each job probes the findings of its own pairs.
     async fn find_source_lines(&mut self, places: &[Place]) -> Fallible<()> {
-        for &Place { pair, index } in places {
-            self.context.progress("Finding the source lines");
-            let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
-            let Finding { run, diagnosis, follow_up, .. } = &mut findings[index];
-            let runner = self.placements[pair].runner(&mut self.runners);
-            follow_up.sources =
-                source_probe::find(runner, &baseline.operations, run, &diagnosis.culprits).await?;
+        let Self { context, runners, result, placements, .. } = self;
+        let mut shares = Vec::from_iter(runners.iter().map(|_| BTreeMap::new()));
+        for (number, (pair, placement)) in result.pairs.iter_mut().zip(&*placements).enumerate() {
+            shares[placement.job].insert(number, (pair, &placement.calibration));
         }
-        Ok(())
+        let probes = runners.iter_mut().zip(shares).map(async |(runner, mut pairs)| {
+            for place in places {
+                let Some((PairResult { baseline, findings, .. }, calibration)) =
+                    pairs.get_mut(&place.pair)
+                else {
+                    continue;
+                };
+                context.progress("Finding the source lines");
+                let Finding { run, diagnosis, follow_up, .. } = &mut findings[place.index];
+                runner.calibration.clone_from(calibration);
+                follow_up.sources =
+                    source_probe::find(runner, &baseline.operations, run, &diagnosis.culprits)
+                        .await?;
+            }
+            Ok(())
+        });
+        try_join_all(probes).await.map(drop)
     }
 
     async fn try_fixes(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Fallible<()> {
@@ -85,7 +107,9 @@ impl Check<'_> {
             preview(self.result());
             self.context.progress("Trying a fix");
             let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
-            let runner = self.placements[pair].runner(&mut self.runners);
+            let Placement { job, calibration } = &self.placements[pair];
+            let runner = &mut self.runners[*job];
+            runner.calibration.clone_from(calibration);
             let fix = FixTrial { runner, baseline, finding: &findings[index] }.run().await?;
             findings[index].follow_up.fix = fix;
         }

@@ -45,16 +45,8 @@ pub(crate) struct Check<'a> {
 
 /// Where and how the further runs of a pair are made.
 pub(super) struct Placement {
-    job: usize,
+    pub job: usize,
     pub calibration: Calibration,
-}
-
-impl Placement {
-    pub(super) fn runner<'r, 'a>(&self, runners: &'r mut [Runner<'a>]) -> &'r mut Runner<'a> {
-        let runner = &mut runners[self.job];
-        runner.calibration = self.calibration.clone();
-        runner
-    }
 }
 
 impl<'a> Check<'a> {
