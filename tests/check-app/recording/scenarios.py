@@ -209,9 +209,31 @@ def only_and_merged():
     run = record(steps, "--json", "--only", "POST /orders/*/cancel", SESSIONS="cookie")
     expect_race(run, "POST /orders/*/cancel")
     recording = run.report["recording"]
-    assert recording["checked"] == ["POST /orders/*/cancel"]
-    assert [recording[it] for it in ("requests", "writing", "merged", "filtered")] == [8, 7, 2, 4]
+    assert recording["checked"] == ["POST /orders/*/cancel", "POST /orders/*/cancel (last)"]
+    assert [recording[it] for it in ("requests", "writing", "merged", "filtered")] == [8, 7, 1, 4]
     record("/like", "--only", "POST /buy").expect(2, "matches --only", "POST /like")
+
+
+@scenario
+def repeatable_plan():
+    """One job on an idle machine finds what two jobs find beside two busy loops."""
+    arguments = ["/restock /buy /take", "--json", "--time", "none"]
+    idle = record(*arguments, "--accept", SESSIONS="cookie").expect(0).report
+    loops = [Process("timeout", str(DEADLINE), "sh", "-c", "while :; do :; done") for _ in "ab"]
+    busy = record(*arguments, "--jobs", "2", SESSIONS="cookie").expect(0)
+    for loop in loops:
+        loop.child.terminate()
+    assert "Only one job runs" not in busy.text
+    assert busy.report["pairs"] == idle["pairs"]
+    assert len(idle["accepted"]) > 2 and idle["recording"]["unreached_pairs"] == 0
+
+
+@scenario
+def jobs_on_mysql():
+    run = record("order_and_cancel /buy", "--json", "--db", "mysql", "--jobs", "2")
+    expect_race(run, "POST /orders/*/cancel")
+    expect_race(run, "POST /buy")
+    assert "Only one job runs" not in run.text
 
 
 @scenario

@@ -75,6 +75,18 @@ async fn different_requests_race_on_a_shared_row() {
 
 #[tokio::test]
 #[ignore = "slow"]
+async fn exhaustive_neither_load_nor_jobs_change_the_findings() {
+    scenario("repeatable_plan").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn further_jobs_take_over_a_recording_on_mysql() {
+    scenario("jobs_on_mysql").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
 async fn lockstep_finds_a_race_between_two_buyers() {
     scenario("lockstep").await;
 }

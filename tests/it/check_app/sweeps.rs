@@ -1,0 +1,52 @@
+//! How a recording uses its time: jobs, suspects, and the polls of a worker.
+
+use serde_json::Value;
+
+use crate::support::{
+    binary::list,
+    check_app_command::{report, run, shell},
+};
+
+fn command(flags: &str, paths: &str) -> String {
+    format!("cd sweeps && exec locklab check-app --record {flags} -- ../post.sh {paths}")
+}
+
+async fn sweep(flags: &str, paths: &str) -> (i32, Value) {
+    report(shell(&command(&format!("--json {flags}"), paths))).await
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_second_job_gets_the_rows_and_sequences_of_the_recording() {
+    let paths = "/a/count /b/count /note /note /note /note";
+    let (code, output) = run(shell(&command("--jobs 2 --time none --budget 1", paths))).await;
+    assert!(code == 1 && !output.contains("Only one job"), "{output}");
+    for route in ["/a/count", "/b/count"] {
+        assert!(output.contains(&format!("Race in POST {route}")), "{output}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suspect_that_the_time_cuts_short_is_shown() {
+    let (code, report) = sweep("--time 40s --patience 10m", "/hang_after_race").await;
+    let reason = report["reason"].as_str().unwrap_or_default();
+    assert!(code == 2 && reason.contains("is unconfirmed, because --time was up"), "{report:#}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_the_jobs_of_a_slow_worker_still_race() {
+    let flags = "--jobs 1 --time none --budget 2 --worker 'python server.py work 1.2'";
+    let (code, report) = sweep(flags, "/note /enqueue").await;
+    assert_eq!(code, 1, "{report:#}");
+    assert_eq!(list(&report, "findings")[0]["operations"][0], "POST /enqueue");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_a_poll_that_uses_up_the_time_is_named() {
+    let (_, report) =
+        sweep("--jobs 1 --time 45s --worker 'python server.py work 5'", "/enqueue").await;
+    assert!(report.to_string().contains("the worker, which polls every"), "{report:#}");
+}
