@@ -131,7 +131,15 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
             ranked.extend(ranker.rank(Cycle { out, back }, is_direct).map(|rank| (rank, shown)));
         }
     }
-    let best = ranked.iter().max_by_key(|(rank, _)| rank).map(|(_, cycle)| *cycle);
+    let best = ranked.iter().max_by_key(|(rank, _)| rank).map(|&(_, Cycle { out, back })| {
+        // Of two stale reads, the one that a write follows shows the mistake.
+        let is_acted_on = |read| timeline.after(read).any(|later| timeline[later].has_effect());
+        let is_reversed = back.kind == ReadWrite
+            && timeline[out.from].is_read()
+            && !is_acted_on(out.from)
+            && is_acted_on(back.from);
+        if is_reversed { Cycle { out: back, back: out } } else { Cycle { out, back } }
+    });
     best.into_iter().chain(through_harm(ranked)).collect()
 }
 
