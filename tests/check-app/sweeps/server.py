@@ -25,6 +25,10 @@ def note():
     db.execute("INSERT INTO notes DEFAULT VALUES")
 
 
+def draft():
+    db.execute("INSERT INTO drafts VALUES (1)")
+
+
 def enqueue():
     with db.transaction():
         db.execute("INSERT INTO pending DEFAULT VALUES")
@@ -52,6 +56,8 @@ while sys.argv[1:2] == ["work"]:
     else:
         time.sleep(float(sys.argv[2]))
 
+# Locklab cannot read it.
+db.execute("CREATE TEMPORARY TABLE drafts (n int)")
 # The row differs between jobs, although they start from one seed.
 db.execute("UPDATE counters SET started_by = %s", [os.getpid()])
 HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()

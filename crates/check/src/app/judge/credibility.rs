@@ -1,4 +1,5 @@
-//! A refusal counts as correct only if the data explains it. Any other one could hide a race.
+//! Whether runs show what they seem to. A refusal that the data does not explain, or a write that
+//! left no trace, could hide a race.
 
 use std::collections::BTreeSet;
 
@@ -8,10 +9,11 @@ use crate::app::{
         comparison::record::{self, Effect, Record},
         gap::{self, Gap, Gaps},
         outcome::Run,
+        success,
     },
     model::{
         ids::Role,
-        statement::{parsed::Statement, reply::Reply},
+        statement::{parsed::Statement, reply::Reply, sql_facts::Verb},
         step::Step,
         table,
     },
@@ -75,4 +77,23 @@ fn keys(run: &Run, insert: &Statement) -> BTreeSet<String> {
         _ => None,
     };
     rows.filter_map(key).collect()
+}
+
+/// In a pair that has left no trace, a committed write that should have left one.
+pub(crate) fn unobserved_write<'b>(baseline: &'b Baseline<'_>) -> Option<&'b Statement> {
+    let run = baseline.starting_with(Role::A);
+    // A temporary table or a lock's row is gone by the end.
+    let may_undo = |step: &Step| {
+        step.statement.facts.is_definition || step.statement.facts.verb == Verb::Delete
+    };
+    let is_missing = |step: &&Step| {
+        let statement = &step.statement;
+        let adds_row = statement.is_insert() && statement.clauses.assignments.is_empty();
+        let updates_unknown_table =
+            statement.target.is_none() && !statement.clauses.assignments.is_empty();
+        (adds_row || updates_unknown_table)
+            && success::is_lasting_work(run, step, &baseline.observer.ignored)
+    };
+    let write = run.steps.iter().find(is_missing)?;
+    (!baseline.has_effects() && !run.steps.iter().any(may_undo)).then_some(&write.statement)
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use locklab_report::counted;
 
 use crate::app::{
-    judge::{gap::Gap, harm::Harm},
+    judge::{credibility, gap::Gap, harm::Harm},
     model::{
         coverage::Shard,
         ids::Role,
@@ -202,7 +202,9 @@ fn caveats(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Caveats {
 
 fn pair(pair: &PairResult<'_>, check: &CheckResult<'_>) -> PairContent {
     let caveats = caveats(check, &[pair]);
-    let idleness = pair.baseline.operations.iter().find_map(|(_, it)| check.idleness(it));
+    let idleness = pair.baseline.operations.iter().find_map(|(_, it)| check.idleness(it)).or_else(|| {
+let write = &credibility::unobserved_write(&pair.baseline)?.text;
+Some(format!("`{write}` wrote rows that Locklab does not compare. Keep them in a table that the setup creates in the database of DATABASE_URL")) });
     let (result, reason) = match (pair.skip, doubt(pair, check.project, &caveats)) {
         _ if pair.failures().next().is_some() => (Conclusion::Fail, None),
         _ if idleness.is_some() => (Conclusion::Inconclusive, idleness),
