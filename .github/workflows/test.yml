@@ -48,7 +48,7 @@ jobs:
       fail-fast: false
       matrix:
         stage:
-          [test-slow, test-variants, test-check, test-check-app, test-client-cases, test-other-cases, test-nemesis,
+          [test-slow, test-variants, test-check, test-check-app, test-client-cases, test-kind-cases, test-other-cases, test-nemesis,
            test-current, test-packages, fuzz, compose-check, lint-features, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     # The stage's 40 minutes, and the build before it.

@@ -116,5 +116,14 @@ async fn exhaustive_on_mysql() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn exhaustive_kinds() {
-    assert_cases(|case| case.family() != "my" && !CLIENT_FAMILIES.contains(&case.family())).await;
+    assert_cases(|case| case.family() == "kind").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_others() {
+    assert_cases(|case| {
+        !["my", "kind"].contains(&case.family()) && !CLIENT_FAMILIES.contains(&case.family())
+    })
+    .await;
 }
