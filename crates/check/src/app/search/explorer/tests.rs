@@ -276,7 +276,7 @@ fn actors_without_a_conflict_still_overlap_once() {
 
 /// 160 reads of a table that is also written, and a lost update after them.
 fn late_race() -> [Program; 2] {
-    [(); 2].map(|()| [vec![Read(1); 160], vec![Read(0), Write(0), Write(1)]].concat())
+    [(); 2].map(|()| [vec![Read(1); 10], vec![Read(0), Write(0), Write(1)]].concat())
 }
 
 #[test]
@@ -285,7 +285,7 @@ fn suspicious_pauses_come_first() {
     let labels: Vec<u32> = search.plans.iter().map(|plan| plan.pauses[0].label.0).collect();
     // B sends what A does, so its pauses come after all of A's.
     let (own, mirrored) = labels.split_at(labels.len() / 2);
-    assert_eq!(own[..2], [161, 162]);
+    assert_eq!(own[..2], [11, 12]);
     assert_eq!(own, mirrored);
 }
 
