@@ -44,6 +44,8 @@ struct Relay<'a> {
     guard: Option<ConnectionGuard>,
     /// Whether Locklab has put the session in read-only mode.
     is_read_only: bool,
+    /// Whether the trial of a fix has set the isolation level of the next transaction.
+    is_serializable: bool,
     requests: Requests,
     /// The low byte of the server's status flags.
     status: u8,
@@ -66,6 +68,7 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         server,
         guard: session.guard(),
         is_read_only: false,
+        is_serializable: false,
         session,
         requests: Requests::default(),
         status: AUTOCOMMIT,
@@ -172,6 +175,19 @@ impl Relay<'_> {
         }
     }
 
+    /// Leaves the session's own level alone, so that the application needs no restart after a trial.
+    async fn update_next_isolation(&mut self) -> Result<(), Closed> {
+        let is_tried = self.session.rewrite() == Some(Rewrite::Serializable);
+        let was_tried = mem::replace(&mut self.is_serializable, is_tried);
+        if is_tried {
+            self.run_unseen("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE").await?;
+        } else if was_tried {
+            // It discards a level that no transaction has used.
+            self.run_unseen("COMMIT").await?;
+        }
+        Ok(())
+    }
+
     async fn forward(&mut self, command: u8, mut request: Vec<u8>) -> Result<(), Closed> {
         let rewrite = |text| self.session.rewritten(text, Dialect::Mysql);
         if let Some(text) = packets::text(&request).and_then(rewrite) {
@@ -228,11 +244,8 @@ impl Relay<'_> {
             && self.status & (AUTOCOMMIT | IN_TRANSACTION) == AUTOCOMMIT
             && !self.has_table_locks;
         self.session.hold(statement).await?;
-        if self.session.rewrite() == Some(Rewrite::Serializable)
-            && kind >= Kind::Begin
-            && self.status & IN_TRANSACTION == 0
-        {
-            self.run_unseen("SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE").await?;
+        if kind >= Kind::Begin && self.status & IN_TRANSACTION == 0 {
+            self.update_next_isolation().await?;
         }
         let is_rejected = self.session.must(Tampering::Reject);
         let is_split = can_race_itself && !is_rejected && self.session.is_pausable();

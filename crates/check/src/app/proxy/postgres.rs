@@ -56,6 +56,8 @@ struct Relay<'a> {
     guard: Option<ConnectionGuard>,
     /// Whether a read-only session may write at present, to create or drop a database.
     is_unlocked: bool,
+    /// Whether the trial of a fix has changed the default isolation level.
+    is_serializable: bool,
     /// After an error, the server discards messages until `Sync`.
     is_discarding: bool,
     in_transaction: bool,
@@ -73,6 +75,7 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         server,
         guard: session.guard(),
         is_unlocked: false,
+        is_serializable: false,
         session,
         is_discarding: false,
         in_transaction: false,
@@ -160,9 +163,7 @@ impl Relay<'_> {
                 }
                 [b'Z', ..] => {
                     self.session.gate.record_login();
-                    return self
-                        .raise_isolation("SET default_transaction_isolation = serializable")
-                        .await;
+                    return Ok(());
                 }
                 _ => {}
             }
@@ -206,6 +207,7 @@ impl Relay<'_> {
     async fn forward(&mut self, pipeline: &Pipeline, last: &[u8]) -> Result<(), Closed> {
         let Pipeline { bytes, batch, .. } = pipeline;
         self.admit(batch).await?;
+        self.update_default_isolation().await?;
         let until = match last[0] {
             b'S' => Until::Sync,
             b'H' if batch.is_empty() || self.is_discarding => {
@@ -235,8 +237,14 @@ impl Relay<'_> {
             }
             _ => self.forward_whole(pipeline, last, until, statement).await?,
         }
-        if is_begin && self.in_transaction && !matches!(until, Until::Executed(_)) {
-            self.raise_isolation("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE").await?;
+        // A `BEGIN` may name its own level.
+        if self.is_serializable
+            && is_begin
+            && self.in_transaction
+            && !matches!(until, Until::Executed(_))
+        {
+            let set = query("SET TRANSACTION ISOLATION LEVEL SERIALIZABLE");
+            self.exchange(&set, Until::Query, b"CEZ").await?;
         }
         if !self.session.in_transaction() {
             self.deferred.clear();
@@ -407,10 +415,19 @@ impl Relay<'_> {
         statement.unwrap_or_default().in_batch(whole)
     }
 
-    /// Runs this statement unseen, while `SERIALIZABLE` is tried as a fix.
-    async fn raise_isolation(&mut self, statement: &str) -> Result<(), Closed> {
-        if self.session.rewrite() == Some(Rewrite::Serializable) {
-            self.exchange(&query(statement), Until::Query, b"CEZ").await?;
+    /// Makes `SERIALIZABLE` the default while that is tried as a fix, and restores the client's level
+    /// afterwards, so that the application needs no restart.
+    async fn update_default_isolation(&mut self) -> Result<(), Closed> {
+        const RAISE: &str = "SELECT \
+            set_config('locklab.isolation', current_setting('default_transaction_isolation'), false), \
+            set_config('default_transaction_isolation', 'serializable', false)";
+        const RESTORE: &str = "SELECT \
+            set_config('default_transaction_isolation', current_setting('locklab.isolation'), false)";
+        let is_tried = self.session.rewrite() == Some(Rewrite::Serializable);
+        let is_idle = !(self.in_transaction || self.session.in_transaction() || self.is_discarding);
+        if is_idle && mem::replace(&mut self.is_serializable, is_tried) != is_tried {
+            let set = messages::execute(if is_tried { RAISE } else { RESTORE });
+            self.exchange(&[set, message(b'S', b"")].concat(), Until::Sync, b"123CDEZ").await?;
         }
         Ok(())
     }

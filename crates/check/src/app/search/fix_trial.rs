@@ -84,12 +84,9 @@ impl FixTrial<'_, '_> {
                 trial
             }
             Candidate::Serializable => {
-                // New connections, because the open ones keep their isolation level.
-                self.runner.testbed.stop_all().await?;
                 gate.set_rewrite(Some(Rewrite::Serializable));
                 let trial = self.search(None).await;
                 gate.set_rewrite(None);
-                self.runner.testbed.stop_all().await?;
                 trial
             }
             Candidate::UniqueIndex { table, columns } => {
