@@ -91,9 +91,7 @@ pub(crate) enum Candidate {
 pub(crate) enum FixResult {
     #[default]
     Untried,
-    /// The trial has not ended yet.
-    Pending,
-    /// The check ended before the trial did.
+    /// No trial has come to its end.
     Abandoned,
     /// The last candidate that was tried.
     Tried(Candidate, Trial),
@@ -111,11 +109,26 @@ pub(crate) enum Trial {
     /// No schedule failed before the time or the budget ran out.
     Unfinished {
         schedules: usize,
+        /// How many known schedules did not run.
+        #[serde(default)]
+        left: usize,
+        #[serde(default)]
+        errors: BTreeSet<Conflict>,
     },
     StillFails,
     ChangesSerialRuns,
     /// The database rejected it.
     Inapplicable,
+}
+
+impl Trial {
+    /// The errors of the operation that loses, unless a schedule has failed.
+    pub(crate) fn errors_of_pass(&self) -> Option<&BTreeSet<Conflict>> {
+        match self {
+            Self::Verified { errors, .. } | Self::Unfinished { errors, .. } => Some(errors),
+            _ => None,
+        }
+    }
 }
 
 /// An anomaly, as it shows in one run.

@@ -19,6 +19,7 @@ use crate::app::{
         impact::{Impact, Tier},
     },
     model::{
+        statement::reply::Conflict,
         step::StepIndex,
         verdict::{Severity, Verdict},
         word_lists,
@@ -90,7 +91,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         schedule_number: finding.schedule_number,
         source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
         guide: guide(harm.verdict, diagnosis.anomaly, is_exclusive),
-        is_fix_pending: finding.follow_up.fix == FixResult::Pending,
+        is_fix_pending: finding.follow_up.is_fix_pending,
     }
 }
 
@@ -166,15 +167,9 @@ fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<
                 _ => format!("all {schedules} schedules end with the right data"),
             };
             let text = if !errors.is_empty() {
-                let errors =
-                    errors.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
-                let duty = if matches!(candidate, Candidate::UniqueIndex { .. }) {
-                    "handle"
-                } else {
-                    "retry"
-                };
                 format!(
-                    "{change}. With it, the loser gets {errors}, which your code must {duty}, and {result}."
+                    "{change}. With it, the loser gets {}, and {result}.",
+                    duty(errors, candidate)
                 )
             } else if *schedules == 1 {
                 format!("{change}. With it, the only schedule passes.")
@@ -183,13 +178,21 @@ fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<
             };
             (FixStatus::Verified, text)
         }
-        Trial::Unfinished { schedules } => (
-            FixStatus::Likely,
-            format!(
-                "{advice} With {change}, {} passed before the search was cut short.",
-                count(schedules)
-            ),
-        ),
+        Trial::Unfinished { schedules, left, errors } => {
+            let loser = if errors.is_empty() {
+                String::new()
+            } else {
+                format!(" The loser gets {}.", duty(errors, candidate))
+            };
+            let rest = if *left == 0 { "the others".to_owned() } else { format!("{left} more") };
+            let passed = count(schedules);
+            (
+                FixStatus::Likely,
+                format!(
+                    "{advice} With {change}, {passed} passed, including this one, and {rest} did not run.{loser}"
+                ),
+            )
+        }
         Trial::Partial(verdict) => (
             FixStatus::Likely,
             format!("{advice} With only {change}, a schedule has the verdict `{verdict}`."),
@@ -205,6 +208,13 @@ fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<
         ),
     };
     Fix { status, tried: Some(tried), text }
+}
+
+/// The errors that a fix causes, and what the code must do about them.
+fn duty(errors: &BTreeSet<Conflict>, candidate: &Candidate) -> String {
+    let errors = errors.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
+    let verb = if matches!(candidate, Candidate::UniqueIndex { .. }) { "handle" } else { "retry" };
+    format!("{errors}, which your code must {verb}")
 }
 
 /// The page of the manual that shows the fix as code. `is_exclusive` is whether two different

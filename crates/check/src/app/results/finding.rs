@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::app::{
     diagnosis::{
         analysis::{self, Diagnosis},
-        explanation::FixResult,
+        explanation::{Candidate, FixResult},
         fingerprint,
         source_files::SourceLine,
         source_lines::SourceLines,
@@ -39,6 +39,12 @@ pub(crate) struct Finding {
 }
 
 impl Finding {
+    /// The fixes that can be tried, without those that an earlier trial has passed over.
+    pub(crate) fn remaining_candidates(&self) -> impl Iterator<Item = &Candidate> {
+        let all = self.diagnosis.explanation.iter().flat_map(|explanation| &explanation.candidates);
+        all.skip_while(|candidate| matches!(&self.follow_up.fix, FixResult::Tried(best, _) if best != *candidate))
+    }
+
     /// Lower values come first in a report.
     pub(super) fn rank(&self) -> (Severity, Tier, Impact, Verdict) {
         let impact = Impact::of_harm(&self.harm, &self.run.outcome.succeeded);
@@ -110,4 +116,7 @@ pub(crate) struct FollowUp {
     pub window_end: Option<String>,
     pub sources: SourceLines,
     pub fix: FixResult,
+    /// Whether a further trial may change `fix`.
+    #[serde(skip)]
+    pub is_fix_pending: bool,
 }

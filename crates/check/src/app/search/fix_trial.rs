@@ -32,11 +32,13 @@ pub(crate) struct FixTrial<'t, 'a> {
     pub runner: &'t mut Runner<'a>,
     pub baseline: &'t mut Baseline<'a>,
     pub finding: &'t Finding,
+    /// The most schedules to run besides the finding's own.
+    pub schedules_max: usize,
 }
 
 impl FixTrial<'_, '_> {
-    /// Tries the candidates in turn, until one is verified without a deadlock. Otherwise, it returns
-    /// the first one that was verified, or the first result.
+    /// Tries the candidates in turn, until one passes without a deadlock. Otherwise, it returns the
+    /// first one that passed, or the first result.
     pub(crate) async fn run(&mut self) -> Fallible<FixResult> {
         // Under a fix, these orders must end as before, so their varying values must be known.
         for first in Role::OPERATIONS {
@@ -50,26 +52,14 @@ impl FixTrial<'_, '_> {
             }
         }
         let mut results = Vec::new();
-        for candidate in self
-            .finding
-            .diagnosis
-            .explanation
-            .iter()
-            .flat_map(|explanation| &explanation.candidates)
-        {
-            match self.apply_and_search(candidate).await? {
-                Trial::Verified { schedules, errors } if !errors.contains(&Conflict::Deadlock) => {
-                    return Ok(FixResult::Tried(
-                        candidate.clone(),
-                        Trial::Verified { schedules, errors },
-                    ));
-                }
-                Trial::Inapplicable => {}
-                trial => results.push((candidate.clone(), trial)),
+        for candidate in self.finding.remaining_candidates() {
+            let trial = self.apply_and_search(candidate).await?;
+            if trial.errors_of_pass().is_some_and(|errors| !errors.contains(&Conflict::Deadlock)) {
+                return Ok(FixResult::Tried(candidate.clone(), trial));
             }
+            results.extend((trial != Trial::Inapplicable).then(|| (candidate.clone(), trial)));
         }
-        let best =
-            results.into_iter().min_by_key(|(_, trial)| !matches!(trial, Trial::Verified { .. }));
+        let best = results.into_iter().min_by_key(|(_, trial)| trial.errors_of_pass().is_none());
         Ok(best.map_or(FixResult::Untried, |(candidate, trial)| FixResult::Tried(candidate, trial)))
     }
 
@@ -193,7 +183,9 @@ impl FixTrial<'_, '_> {
         }
         // A finding that needs two pauses has passed every schedule with one, even without the fix.
         let depth = if own_plan.pauses.len() > 1 { Depth::All } else { Depth::SinglePauses };
-        while let Some(plan) = explorer.next(depth) {
+        while plans.len() <= self.schedules_max
+            && let Some(plan) = explorer.next(depth)
+        {
             let run = if plan == own_plan {
                 own_run.clone()
             } else {
@@ -206,8 +198,9 @@ impl FixTrial<'_, '_> {
             }
         }
         let schedules = plans.len();
-        Ok(if explorer.coverage().pending[0] > 0 {
-            Trial::Unfinished { schedules }
+        let left = explorer.coverage().pending[0].max(explorer.remaining(depth));
+        Ok(if left > 0 {
+            Trial::Unfinished { schedules, left, errors }
         } else {
             Trial::Verified { schedules, errors }
         })

@@ -6,120 +6,175 @@ use futures_util::future::try_join_all;
 
 use crate::{
     app::{
-        diagnosis::explanation::FixResult,
+        diagnosis::explanation::{FixResult, Trial},
+        judge::baseline::Baseline,
         model::verdict::Severity,
         results::{
             check_result::{CheckResult, Place},
             finding::Finding,
-            pair_result::PairResult,
         },
-        search::{
-            fix_trial::FixTrial,
-            pairs::{Check, Placement},
-            source_probe,
-        },
+        run::runner::Runner,
+        search::{fix_trial::FixTrial, pairs::Check, source_probe},
     },
     engine::inconclusive::Fallible,
 };
 
-/// The most findings that get source lines, and a trial of their fix.
-const LOCATED_MAX: usize = 30;
-const TRIED_MAX: usize = 5;
+/// How many findings come first, because the text report prints them in full.
+const LEADING: usize = 3;
+
+/// How many schedules a short trial runs besides the finding's own.
+const SHORT_TRIAL_SCHEDULES: usize = 2;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Task {
+    SourceLines,
+    ShortTrial,
+    FullTrial,
+}
 
 impl Check<'_> {
-    /// `preview` is called before each trial. What the time does not allow stays undone.
+    /// `preview` is called before the full trials. What the time does not allow stays undone.
     pub(crate) async fn follow_up(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Fallible<()> {
         let context = self.context;
         context.set_status(String::new());
-        let places = self.places_to_locate();
-        match context.within_time(Box::pin(self.find_source_lines(&places))).await {
-            Some(located) => located?,
-            None if places.is_empty() => {}
-            None => context.notify(
-                "The time was up before every finding had its source lines. Raise --time to get them.",
-            ),
+        if self.first_of_each_cause().is_empty() {
+            return Ok(());
         }
+        self.queue_trials();
+        match context.within_time(Box::pin(self.locate_findings())).await {
+Some(located) => located?,
+None => context.notify(
+"The time was up before every finding had its source lines. Raise --time to get them.",
+),
+}
         context.within_time(Box::pin(self.try_fixes(preview))).await.unwrap_or(Ok(()))
     }
 
-    fn places_to_locate(&self) -> Vec<Place> {
-        let causes = self.result.causes();
-        // One finding of each cause comes first.
-        let members = causes
-            .iter()
-            .flat_map(|cause| cause.iter().enumerate())
-            .filter(|(_, (_, finding))| finding.severity != Severity::Note);
-        let mut places: Vec<(usize, Place)> =
-            members.map(|(rank, (place, _))| (rank, *place)).collect();
-        places.sort_by_key(|(rank, _)| *rank);
-        places.into_iter().take(LOCATED_MAX).map(|(_, place)| place).collect()
+    pub(crate) fn abandon_fixes(&mut self) {
+        for finding in self.result.pairs.iter_mut().flat_map(|pair| &mut pair.findings) {
+            finding.follow_up.is_fix_pending = false;
+        }
     }
 
-    /// Each job probes the findings of its own pairs.
-    async fn find_source_lines(&mut self, places: &[Place]) -> Fallible<()> {
-        let Self { context, runners, result, placements, .. } = self;
-        let mut shares = Vec::from_iter(runners.iter().map(|_| BTreeMap::new()));
-        for (number, (pair, placement)) in result.pairs.iter_mut().zip(&*placements).enumerate() {
-            shares[placement.job].insert(number, (pair, &placement.calibration));
-        }
-        let probes = runners.iter_mut().zip(shares).map(async |(runner, mut pairs)| {
-            for place in places {
-                let Some((PairResult { baseline, findings, .. }, calibration)) =
-                    pairs.get_mut(&place.pair)
-                else {
-                    continue;
-                };
-                context.progress("Finding the source lines");
-                let Finding { run, diagnosis, follow_up, .. } = &mut findings[place.index];
-                runner.calibration.clone_from(calibration);
-                follow_up.sources =
-                    source_probe::find(runner, &baseline.operations, run, &diagnosis.culprits)
-                        .await?;
+    /// Without the notes, and in the order of the report.
+    fn first_of_each_cause(&self) -> Vec<Place> {
+        let firsts = self.result.causes().into_iter().map(|cause| cause[0]);
+        firsts
+            .filter(|(_, finding)| finding.severity != Severity::Note)
+            .map(|(place, _)| place)
+            .collect()
+    }
+
+    fn queue_trials(&mut self) {
+        for finding in self.result.pairs.iter_mut().flat_map(|pair| &mut pair.findings) {
+            let is_reported = matches!(finding.severity, Severity::Failure | Severity::Warning);
+            if is_reported
+                && self.context.project.replay.is_none()
+                && finding.remaining_candidates().next().is_some()
+            {
+                finding.follow_up.fix = FixResult::Abandoned;
+                finding.follow_up.is_fix_pending = true;
             }
-            Ok(())
-        });
-        try_join_all(probes).await.map(drop)
+        }
+    }
+
+    /// The leading findings also get a short trial, before the time goes to the others.
+    async fn locate_findings(&mut self) -> Fallible<()> {
+        let firsts = self.first_of_each_cause();
+        let (leading, later) = firsts.split_at(LEADING.min(firsts.len()));
+        let members = self.result.causes().into_iter().flat_map(|cause| cause.into_iter().skip(1));
+        let members = members.filter(|(_, finding)| finding.severity != Severity::Note);
+        let members = Vec::from_iter(members.map(|(place, _)| place));
+        self.perform(&[
+            (Task::SourceLines, leading),
+            (Task::ShortTrial, leading),
+            (Task::SourceLines, later),
+            (Task::SourceLines, &members),
+        ])
+        .await
     }
 
     async fn try_fixes(&mut self, preview: &dyn Fn(&CheckResult<'_>)) -> Fallible<()> {
-        let has_candidate = |finding: &Finding| {
-            finding
-                .diagnosis
-                .explanation
-                .as_ref()
-                .is_some_and(|explanation| !explanation.candidates.is_empty())
-        };
-        let causes = self
-            .result
-            .causes()
-            .into_iter()
-            .map(|cause| cause[0])
-            .filter(|_| self.context.project.replay.is_none());
-        let places: Vec<Place> = causes
-            .take(TRIED_MAX)
-            .filter(|(_, finding)| has_candidate(finding))
-            .map(|(place, _)| place)
-            .collect();
-        for &Place { pair, index } in &places {
-            self.result.pairs[pair].findings[index].follow_up.fix = FixResult::Pending;
-        }
-        for Place { pair, index } in places {
+        // Source lines may have split or merged causes.
+        let firsts = self.first_of_each_cause();
+        if self.result.recording.is_some() && self.runners.len() > 1 {
             preview(self.result());
-            self.context.progress("Trying a fix");
-            let PairResult { baseline, findings, .. } = &mut self.result.pairs[pair];
-            let Placement { job, calibration } = &self.placements[pair];
-            let runner = &mut self.runners[*job];
-            runner.calibration.clone_from(calibration);
-            let fix = FixTrial { runner, baseline, finding: &findings[index] }.run().await?;
-            findings[index].follow_up.fix = fix;
+            return self.perform(&[(Task::ShortTrial, &firsts), (Task::FullTrial, &firsts)]).await;
+        }
+        self.perform(&[(Task::ShortTrial, &firsts)]).await?;
+        for place in firsts {
+            if self.result.pairs[place.pair].findings[place.index].follow_up.is_fix_pending {
+                preview(self.result());
+                self.perform(&[(Task::FullTrial, &[place])]).await?;
+            }
         }
         Ok(())
     }
 
-    pub(crate) fn abandon_fixes(&mut self) {
-        let findings = self.result.pairs.iter_mut().flat_map(|pair| &mut pair.findings);
-        findings
-            .filter(|finding| finding.follow_up.fix == FixResult::Pending)
-            .for_each(|finding| finding.follow_up.fix = FixResult::Abandoned);
+    /// Each job does the tasks of its own pairs, in this order.
+    async fn perform(&mut self, tasks: &[(Task, &[Place])]) -> Fallible<()> {
+        let Self { runners, result, placements, .. } = self;
+        let mut shares = Vec::from_iter(runners.iter().map(|_| BTreeMap::new()));
+        for (number, (pair, placement)) in result.pairs.iter_mut().zip(&*placements).enumerate() {
+            shares[placement.job].insert(number, (pair, &placement.calibration));
+        }
+        let jobs = runners.iter_mut().zip(shares).map(async |(runner, mut pairs)| {
+            for &(task, places) in tasks {
+                for (done, place) in places.iter().enumerate() {
+                    if let Some((pair, calibration)) = pairs.get_mut(&place.pair) {
+                        runner
+                            .testbed
+                            .context
+                            .set_status(format!(" ({done} of {} done)", places.len()));
+                        runner.calibration.clone_from(calibration);
+                        Box::pin(task.perform(
+                            runner,
+                            &mut pair.baseline,
+                            &mut pair.findings[place.index],
+                        ))
+                        .await?;
+                    }
+                }
+            }
+            Ok(())
+        });
+        try_join_all(jobs).await.map(drop)
+    }
+}
+
+impl Task {
+    async fn perform<'a>(
+        self,
+        runner: &mut Runner<'a>,
+        baseline: &mut Baseline<'a>,
+        finding: &mut Finding,
+    ) -> Fallible<()> {
+        let context = runner.testbed.context;
+        let schedules_max = match self {
+            Self::SourceLines => {
+                context.progress("Finding the source lines");
+                let Finding { run, diagnosis, follow_up, .. } = finding;
+                follow_up.sources =
+                    source_probe::find(runner, &baseline.operations, run, &diagnosis.culprits)
+                        .await?;
+                return Ok(());
+            }
+            _ if !finding.follow_up.is_fix_pending => return Ok(()),
+            Self::FullTrial => usize::MAX,
+            // Without a deadline, the full trial is certain to follow.
+            Self::ShortTrial
+                if context.deadline().is_none()
+                    || finding.follow_up.fix != FixResult::Abandoned =>
+            {
+                return Ok(());
+            }
+            Self::ShortTrial => SHORT_TRIAL_SCHEDULES,
+        };
+        context.progress("Trying a fix");
+        let fix = FixTrial { runner, baseline, finding, schedules_max }.run().await?;
+        finding.follow_up.is_fix_pending = self == Self::ShortTrial
+            && matches!(fix, FixResult::Tried(_, Trial::Unfinished { .. }));
+        finding.follow_up.fix = fix;
+        Ok(())
     }
 }
