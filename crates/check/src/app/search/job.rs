@@ -176,7 +176,7 @@ impl<'a> Job<'_, 'a> {
         }
         let phase = phase.get_or_insert_default();
         let announce = &|finding: &Finding, operations: &OperationPair<'_>| {
-            self.status.add_failure(finding);
+            self.status.add_failure();
             (self.announce)(finding, operations);
         };
         let mut search = Search {

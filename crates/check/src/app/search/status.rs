@@ -1,16 +1,21 @@
 //! What the progress line says about the whole search: pairs, findings, and the time left.
 
-use std::{cell::RefCell, collections::BTreeSet};
+use std::cell::{Cell, RefCell};
 
 use locklab_report::counted;
 use tokio::time::{Duration, Instant};
 
 use crate::app::{
-    model::{statement::parsed::Label, verdict::Verdict},
-    results::{finding::Finding, pair_result::PairResult},
+    results::pair_result::PairResult,
     search::turns::{Turn, Turns},
     testbed::context::Context,
 };
+
+/// About how many runs the source lines and the fix of a failure take.
+const FOLLOW_UP_RUNS: usize = 8;
+
+/// A smaller rise of the estimate is not shown: the figure stays until the estimate falls below it.
+const RISE_MIN: Duration = Duration::from_secs(30);
 
 /// What the turns of a pair have cost so far.
 #[derive(Clone, Default)]
@@ -30,8 +35,10 @@ pub(super) struct Status<'a> {
     context: &'a Context<'a>,
     jobs: usize,
     costs: RefCell<Vec<Cost>>,
-    /// Each verdict with its conflicting statements, so that a cause counts once.
-    failures: RefCell<BTreeSet<(Verdict, BTreeSet<Label>)>>,
+    /// How many have been announced.
+    failures: Cell<usize>,
+    /// The time left that was shown last.
+    shown: Cell<Option<Duration>>,
 }
 
 impl<'a> Status<'a> {
@@ -41,20 +48,19 @@ impl<'a> Status<'a> {
             context,
             jobs,
             costs: RefCell::new(costs.collect()),
-            failures: RefCell::default(),
+            failures: Cell::default(),
+            shown: Cell::default(),
         };
         status.show();
         status
     }
 
     pub(super) fn has_failure(&self) -> bool {
-        !self.failures.borrow().is_empty()
+        self.failures.get() > 0
     }
 
-    pub(super) fn add_failure(&self, finding: &Finding) {
-        let steps = finding.diagnosis.conflicting_steps().into_iter();
-        let labels = steps.map(|step| finding.run.steps[step].statement.label()).collect();
-        self.failures.borrow_mut().insert((finding.harm.verdict, labels));
+    pub(super) fn add_failure(&self) {
+        self.failures.update(|count| count + 1);
         self.show();
     }
 
@@ -80,21 +86,37 @@ impl<'a> Status<'a> {
         let done = costs.iter().filter(|cost| cost.has_ended).count();
         let mut parts = vec![
             format!("{done} of {} done", counted(costs.len() as u64, "pair", "pairs")),
-            counted(self.failures.borrow().len() as u64, "finding", "findings"),
+            counted(self.failures.get() as u64, "finding", "findings"),
         ];
         let allowed = self.context.deadline().map(|deadline| deadline - Instant::now());
-        let estimate = work_left(&costs).map(|work| work / self.jobs as u32);
-        let left = estimate.map(|left| allowed.map_or(left, |allowed| allowed.min(left)));
-        parts.extend(left.map(|left| match left.as_secs() + 1 {
-            left @ ..120 => format!("about {left} s left"),
-            left => format!("about {} min left", left.div_ceil(60)),
-        }));
+        let estimate = work_left(&costs, self.failures.get()).map(|work| work / self.jobs as u32);
+        if let Some(estimate) = estimate {
+            let estimate = allowed.map_or(estimate, |allowed| allowed.min(estimate));
+            let shown = self.shown.get().unwrap_or(estimate);
+            let left = next_figure(shown, estimate);
+            if left > shown {
+                self.context.notify(&format!("The estimate rises to {}, because the latest pairs have more or slower runs than those before.", rounded(left)));
+            }
+            self.shown.set(Some(left));
+            parts.push(format!("about {} left", rounded(left)));
+        }
         self.context.set_status(format!(" ({})", parts.join(", ")));
     }
 }
 
+fn next_figure(shown: Duration, estimate: Duration) -> Duration {
+    if estimate > shown + RISE_MIN.max(shown / 2) { estimate } else { shown.min(estimate) }
+}
+
+fn rounded(time: Duration) -> String {
+    match time.as_secs() + 1 {
+        seconds @ ..120 => format!("{seconds} s"),
+        seconds => format!("{} min", seconds.div_ceil(60)),
+    }
+}
+
 /// A pair that has not begun is expected to cost what those of its kind have.
-fn work_left(costs: &[Cost]) -> Option<Duration> {
+fn work_left(costs: &[Cost], failures: usize) -> Option<Duration> {
     let begun = || costs.iter().filter(|cost| cost.first_turn.is_some());
     let rate = |part: fn(&Cost) -> (Duration, usize)| {
         let time: Duration = begun().map(|cost| part(cost).0).sum();
@@ -114,7 +136,7 @@ fn work_left(costs: &[Cost]) -> Option<Duration> {
         Some(_) => Some(rest(cost)),
         None => mixed.filter(|_| cost.is_mixed).or(same),
     };
-    costs.iter().map(left).sum()
+    costs.iter().map(left).chain([Some(schedule * (FOLLOW_UP_RUNS * failures) as u32)]).sum()
 }
 
 #[cfg(test)]
@@ -132,9 +154,20 @@ mod tests {
             remaining: 6,
             ..Cost::default()
         };
-        assert_eq!(work_left(&[Cost::default()]), None);
-        assert_eq!(work_left(&[begun.clone(), mixed.clone()]), Some(seconds(6 + 20)));
+        assert_eq!(work_left(&[Cost::default()], 0), None);
+        assert_eq!(work_left(&[begun.clone(), mixed.clone()], 0), Some(seconds(6 + 20)));
         let invalid = Cost { first_turn: Some(seconds(1)), ..mixed };
-        assert_eq!(work_left(&[begun, invalid, mixed]), Some(seconds(6 + 1)));
+        assert_eq!(work_left(&[begun, invalid, mixed], 1), Some(seconds(6 + 1 + 8)));
+    }
+
+    #[test]
+    fn the_time_left_ignores_a_small_rise() {
+        let next = |shown, estimate| {
+            next_figure(Duration::from_secs(shown), Duration::from_secs(estimate)).as_secs()
+        };
+        assert_eq!(
+            [next(100, 90), next(100, 140), next(10, 35), next(100, 160)],
+            [90, 100, 10, 160]
+        );
     }
 }

@@ -29,7 +29,8 @@ pub(crate) struct Context<'a> {
     copy_reason: RefCell<Option<String>>,
     /// When `--time` is up.
     deadline: Cell<Option<Instant>>,
-    /// What follows each step in the progress line.
+    /// The two parts of the progress line.
+    step: RefCell<String>,
     status: RefCell<String>,
 }
 
@@ -48,6 +49,7 @@ impl<'a> Context<'a> {
             notice,
             copy_reason: RefCell::default(),
             deadline: Cell::default(),
+            step: RefCell::default(),
             status: RefCell::default(),
         }
     }
@@ -58,11 +60,17 @@ impl<'a> Context<'a> {
     }
 
     pub(crate) fn progress(&self, step: impl Into<String>) {
-        (self.progress)(step.into() + &self.status.borrow());
+        self.step.replace(step.into());
+        self.show_progress();
     }
 
     pub(crate) fn set_status(&self, status: String) {
         self.status.replace(status);
+        self.show_progress();
+    }
+
+    fn show_progress(&self) {
+        (self.progress)(format!("{}{}", self.step.borrow(), self.status.borrow()));
     }
 
     /// Starts the time of `--time`, unless an earlier attempt at the check has.
