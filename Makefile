@@ -1,6 +1,6 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all servers binary build test-build test test-slow test-current test-all \
-  test-required test-exhaustive test-variants test-check test-check-app test-checkers test-client-cases test-kind-cases test-other-cases case record-case \
+  test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases test-client-cases test-kind-cases test-other-cases case record-case \
   test-nemesis test-packages lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
@@ -178,7 +178,7 @@ test-checkers: test-check test-check-app
 
 # The timeout keeps a test binary from hanging forever.
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
-EXHAUSTIVE := test-variants test-check test-check-app test-client-cases test-kind-cases test-other-cases
+EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-other-cases
 test test-slow test-required $(EXHAUSTIVE): export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
 
 # Also makes target/debug/locklab. `cargo build` would compile the dependencies again, with fewer features.
@@ -198,7 +198,7 @@ test-slow: install-test-all ## run the slow tests
 test-required: install-test-all ## run the slow tests that every change must pass: tests/required.txt
 	@scripts/test-required
 
-test-exhaustive: $(EXHAUSTIVE) ## run the daily tests: more seeds, libraries and variants
+test-exhaustive: $(EXHAUSTIVE) ## run the daily and weekly tests: more seeds, libraries and variants
 
 # Six parts, so that each takes less than the 40 minutes of scripts/deadline.
 $(EXHAUSTIVE): install-test-all install-examples
@@ -207,6 +207,8 @@ test-variants:
 test-check:
 	@scripts/test-stage $@
 test-check-app:
+	@scripts/test-stage $@
+test-cases:
 	@scripts/test-stage $@
 test-client-cases:
 	@scripts/test-stage $@

@@ -1,4 +1,4 @@
-# `.ci/run` on every change, and the stages of `.ci/run --all` daily and before a release.
+# `.ci/run` on every change, and the stages of `.ci/run --all` daily or weekly, and before a release.
 
 name: test
 on:
@@ -7,6 +7,7 @@ on:
   pull_request:
   schedule:
     - cron: "23 3 * * *"
+    - cron: "23 6 * * 0"
   workflow_dispatch:
   # By release.yml.
   workflow_call:
@@ -43,24 +44,35 @@ jobs:
       - run: .ci/run
 
   daily:
-    if: &is-daily github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
+    if: &is-daily github.event.schedule == '23 3 * * *' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     strategy:
       fail-fast: false
       matrix:
         stage:
-          [test-slow, test-variants, test-check, test-check-app, test-client-cases, test-kind-cases, test-other-cases, test-nemesis,
-           test-current, test-packages, fuzz, compose-check, lint-features, bench-real-bugs, bare-machine]
+          [test-slow, test-variants, test-check, test-check-app, test-cases, test-nemesis,
+           test-current, test-packages, fuzz, compose-check, lint-features]
     runs-on: ubuntu-24.04
     # The stage's 40 minutes, and the build before it.
     timeout-minutes: 60
     container: *debian
-    steps:
+    steps: &stage
       - *checkout
       - *components
       - *micromamba
       - uses: Swatinem/rust-cache@v2
         with: {shared-key: test, save-if: false}
       - run: .ci/run ${{ matrix.stage }}
+
+  weekly:
+    if: github.event.schedule == '23 6 * * 0' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
+    strategy:
+      fail-fast: false
+      matrix:
+        stage: [test-client-cases, test-kind-cases, test-other-cases, bench-real-bugs, bare-machine]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: *debian
+    steps: *stage
 
   # The oldest supported Rust: `rust-version` in Cargo.toml.
   oldest-rust:

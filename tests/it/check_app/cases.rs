@@ -21,7 +21,8 @@ const CLIENT_FAMILIES: [&str; 6] = ["ar", "dj", "eloquent", "hard", "node", "osc
 struct Case {
     name: String,
     verdict: String,
-    is_required: bool,
+    /// How often it runs at least: `ci`, `daily` or `weekly`.
+    when: String,
     command: String,
 }
 
@@ -37,13 +38,9 @@ fn cases(is_selected: fn(&Case) -> bool) -> Vec<Case> {
         else {
             panic!("expected six columns: {line}")
         };
+        assert!(["ci", "daily", "weekly"].contains(&when), "unknown `when`: {line}");
         let command = format!("cd {folder} && exec locklab check-app --json {arguments}");
-        Case {
-            name: name.to_owned(),
-            verdict: verdict.to_owned(),
-            is_required: when == "ci",
-            command,
-        }
+        Case { name: name.to_owned(), verdict: verdict.to_owned(), when: when.to_owned(), command }
     };
     let table = repository::read("tests/check-app/cases.tsv");
     table.lines().skip(1).map(case).filter(is_selected).collect()
@@ -92,13 +89,19 @@ fn the_required_cases_have_every_verdict() {
     let verdicts = |cases: Vec<Case>| -> BTreeSet<String> {
         cases.iter().filter_map(|case| case.verdict.rsplit(' ').next().map(str::to_owned)).collect()
     };
-    assert_eq!(verdicts(cases(|case| case.is_required)), verdicts(cases(|_| true)));
+    assert_eq!(verdicts(cases(|case| case.when == "ci")), verdicts(cases(|_| true)));
 }
 
 #[tokio::test]
 #[ignore = "slow"]
 async fn required() {
-    assert_cases(|case| case.is_required).await;
+    assert_cases(|case| case.when == "ci").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_daily() {
+    assert_cases(|case| case.when == "daily").await;
 }
 
 #[tokio::test]

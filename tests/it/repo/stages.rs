@@ -13,16 +13,18 @@ fn words<'a>(text: &'a str, start: &str, end: char) -> Vec<&'a str> {
     list.split([' ', '\n', ',', '[']).filter(|word| !word.is_empty()).collect()
 }
 
-fn daily_stages() -> Vec<String> {
-    let script = read(".ci/run");
-    let exhaustive = words(&script, "\nexhaustive=(", ')').join(" ");
-    let script = script.replace("\"${exhaustive[@]}\"", &exhaustive);
-    words(&script, "\ndaily=(", ')').into_iter().map(str::to_owned).collect()
+const INTERVALS: [&str; 2] = ["daily", "weekly"];
+
+fn stages(interval: &str) -> Vec<String> {
+    words(&read(".ci/run"), &format!("\n{interval}=("), ')')
+        .into_iter()
+        .map(str::to_owned)
+        .collect()
 }
 
 /// What `make` runs for all stages.
 fn recipes() -> String {
-    let targets = daily_stages().into_iter().filter(|stage| stage != "bare-machine");
+    let targets = INTERVALS.into_iter().flat_map(stages).filter(|stage| stage != "bare-machine");
     let mut make = Command::new("make");
     make.args(["--dry-run", "test", "test-required", "lint-sources"]).args(targets);
     let output = make.current_dir(root()).env_remove("MAKEFLAGS").output().unwrap();
@@ -31,8 +33,12 @@ fn recipes() -> String {
 }
 
 #[test]
-fn the_workflow_runs_every_daily_stage() {
-    assert_eq!(words(&read(".github/workflows/test.yml"), " stage:", ']'), daily_stages());
+fn the_workflow_runs_every_stage() {
+    let workflow = read(".github/workflows/test.yml");
+    for interval in INTERVALS {
+        let (_, job) = workflow.split_once(&format!("\n  {interval}:")).unwrap();
+        assert_eq!(words(job, " stage:", ']'), stages(interval));
+    }
 }
 
 #[test]
