@@ -163,8 +163,8 @@ QUICK := --release --locked --config scripts/quick-build.toml
 run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
 	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
 
-binary: $(if $(ALL),build,install-run) ## build target/release/locklab as `make run` does, without starting it
-	$(if $(ALL),,cargo build $(QUICK) --no-default-features)
+binary: $(if $(ALL),install-build,install-run) ## build target/release/locklab as `make run` does, and also optimize `check-app`
+	cargo build $(QUICK) --config scripts/optimized-check.toml $(if $(ALL),,--no-default-features)
 
 build: install-build ## build target/release/locklab with all features, which etcd and ZooKeeper need
 	cargo build $(QUICK)
