@@ -94,12 +94,10 @@ impl<'a> Baseline<'a> {
         self.sends_no_time && !self.stores_time()
     }
 
-    /// Whether a serial order has run again after this run.
-    pub(crate) fn has_run_since(&self, plan: &Plan, run: &Run) -> bool {
+    /// Whether a serial order has run after this Unix time.
+    pub(crate) fn has_run_since(&self, plan: &Plan, time: f64) -> bool {
         let references = self.references.all.iter().filter(|reference| reference.plan == *plan);
-        references
-            .flat_map(|reference| &reference.samples)
-            .any(|sample| sample.clock.start > run.outcome.clock.start)
+        references.flat_map(|reference| &reference.samples).any(|sample| sample.clock.start > time)
     }
 
     fn stores_time(&self) -> bool {

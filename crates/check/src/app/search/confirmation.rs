@@ -10,7 +10,9 @@ use crate::{
         diagnosis::{analysis, anomalies::Anomaly},
         judge::{
             baseline::Baseline,
+            comparison::record_diff::{Cell, DiffKind, RecordDiff},
             evidence::ScheduleRuns,
+            graph::Dependency,
             harm::Harm,
             outcome::Run,
             suspects::{self, Known},
@@ -20,7 +22,7 @@ use crate::{
             history::Event,
             ids::Role,
             plan::{Experiment, Pause, Plan},
-            statement::reply::Conflict,
+            statement::{reply::Conflict, sql_facts::Kind},
             step::StepIndex,
             verdict::Verdict,
         },
@@ -88,10 +90,28 @@ pub(super) async fn investigate(
         && !is_lost_insert(baseline, suspect, run)
     {
         let is_suspect = |baseline: &Baseline<'_>| worst(baseline).is_some();
+        if let Some(harm) = worst(baseline).filter(|harm| is_plain_race(baseline, harm, run)) {
+            let is_exact = |baseline: &Baseline<'_>, replay: &Run| {
+                let is_same = |other: &Harm| {
+                    other.verdict == harm.verdict && other.subjects() == harm.subjects()
+                };
+                replay.is_complete() && suspects::harms(baseline, replay).iter().any(is_same)
+            };
+            while replays.len() < REPLAYS_MAX
+                && replays.iter().all(|replay| is_exact(baseline, replay))
+            {
+                replays.push(runs::run_under(runner, baseline, &run.plan, &conditions).await?);
+            }
+            sample_in_later_second(runner, baseline, run, &harm.nearest).await?;
+            if !is_erratic(baseline) && replays.iter().all(|replay| is_exact(baseline, replay)) {
+                return Ok(());
+            }
+            replays.clear();
+        }
         let has_later_sample = !baseline.is_clock_free();
         if has_later_sample {
             sample_after_suspect(runner, baseline, run, &suspect.nearest, &is_suspect).await?;
-        } else if !baseline.has_run_since(&suspect.nearest, run) {
+        } else if !baseline.has_run_since(&suspect.nearest, run.outcome.clock.start) {
             // A time in the seed may have passed, such as the one at which a session is renewed.
             sample(runner, baseline, &suspect.nearest, Pace::Usual).await?;
         }
@@ -122,6 +142,23 @@ pub(super) async fn investigate(
     }
     *has_late_job = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
     Ok(())
+}
+
+/// Whether a stale read explains a harm of two requests that store times, and their pace cannot:
+/// the pause was short, and more than a time differs. Exact replays then suffice to confirm it.
+fn is_plain_race(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {
+    let is_time = |cell: &Cell| {
+        cell.is_present_time || clock::offset(&cell.value, run.outcome.clock).is_some()
+    };
+    let has_only_times = |difference: &RecordDiff| matches!(&difference.kind, DiffKind::Changed { cells } if cells.iter().all(is_time));
+    let delay = run.outcome.clock.length - baseline.serial[0].outcome.clock.length;
+    let is_read = |edge: &Dependency| run.steps[edge.from].statement.kind == Kind::Read;
+    !baseline.is_clock_free()
+        && !is_erratic(baseline)
+        && baseline.operations.iter().all(|(_, operation)| operation.is_request())
+        && delay < waits::NEXT_SECOND.as_secs_f64()
+        && (harm.differences.is_empty() || !harm.differences.iter().all(has_only_times))
+        && analysis::diagnose(harm, run, baseline).cycle.iter().any(is_read)
 }
 
 /// Whether an error follows a violated constraint, although the operation had looked for the row
@@ -166,33 +203,55 @@ async fn sample_after_suspect(
 ) -> Fallible<()> {
     let others =
         baseline.references.peer_plans(&run.outcome).into_iter().filter(|plan| plan != nearest);
-    let mut plans: Vec<Plan> = iter::once(nearest.clone()).chain(others).collect();
-    // In runs within one second, a time in whole seconds looks like a constant.
-    let first = baseline.serial.iter().find(|first| first.plan == *nearest);
-    if let Some(Clock { start, length }) =
-        first.map(|first| first.outcome.clock).filter(|_| !baseline.sends_no_time)
-    {
-        let passed = Duration::try_from_secs_f64(clock::unix_now() - start - 2.0 * length)
-            .unwrap_or_default();
-        time::sleep(waits::NEXT_SECOND.saturating_sub(passed)).await;
-    }
     let was_clock_free = baseline.is_clock_free();
-    plans.reverse();
-    while let Some(plan) = plans
-        .pop()
-        .filter(|_| is_suspect(baseline) && (was_clock_free || !is_deterministic(baseline)))
-    {
-        sample(runner, baseline, &plan, Pace::Usual).await?;
+    for plan in iter::once(nearest.clone()).chain(others) {
+        if is_suspect(baseline) && (was_clock_free || !is_deterministic(baseline)) {
+            await_later_second(baseline, &plan).await;
+            sample(runner, baseline, &plan, Pace::Usual).await?;
+        }
     }
     Ok(())
 }
 
+/// Repeats an order, unless it has run since the suspect, and in a later second than at first.
+async fn sample_in_later_second(
+    runner: &mut Runner<'_>,
+    baseline: &mut Baseline<'_>,
+    run: &Run,
+    plan: &Plan,
+) -> Fallible<()> {
+    if baseline.has_run_since(plan, later_second(baseline, plan).max(run.outcome.clock.start)) {
+        return Ok(());
+    }
+    await_later_second(baseline, plan).await;
+    sample(runner, baseline, plan, Pace::Usual).await
+}
+
+/// The Unix time from which a repeat of an order reads another second at each of its steps. Until
+/// then, a time in whole seconds may look like a constant.
+fn later_second(baseline: &Baseline<'_>, plan: &Plan) -> f64 {
+    let first = baseline.serial.iter().find(|first| first.plan == *plan && !baseline.sends_no_time);
+    let clock = first.map(|first| first.outcome.clock);
+    clock.map_or(0.0, |Clock { start, length }| {
+        start + 2.0 * length + waits::NEXT_SECOND.as_secs_f64()
+    })
+}
+
+async fn await_later_second(baseline: &Baseline<'_>, plan: &Plan) {
+    let left = Duration::try_from_secs_f64(later_second(baseline, plan) - clock::unix_now());
+    time::sleep(left.unwrap_or_default().min(waits::NEXT_SECOND)).await;
+}
+
 /// Whether neither a clock nor chance can explain a harm, so that no further serial run is needed.
 fn is_deterministic(baseline: &Baseline<'_>) -> bool {
-    baseline.is_clock_free()
-        && !baseline.references.depends_on_chance()
-        && !baseline.order_varies
-        && !baseline.operations.has_workers
+    baseline.is_clock_free() && !is_erratic(baseline)
+}
+
+/// Whether two runs of one schedule may end differently, even at the same time of day.
+fn is_erratic(baseline: &Baseline<'_>) -> bool {
+    baseline.references.depends_on_chance()
+        || baseline.order_varies
+        || baseline.operations.has_workers
 }
 
 /// Looks for a clock or a random choice that gives the same outcome without concurrency.
