@@ -3,7 +3,8 @@
 use std::{
     collections::VecDeque,
     ffi::{OsStr, OsString},
-    fs, io,
+    fs,
+    io::{self, Read},
     os::fd::OwnedFd,
     process::{ExitStatus, Stdio},
     sync::Arc,
@@ -176,8 +177,13 @@ impl Process {
     pub(crate) fn is_asleep(&self) -> bool {
         let threads =
             |process: Pid| fs::read_dir(format!("/proc/{process}/task")).into_iter().flatten();
-        self.tree().into_iter().flat_map(threads).flatten().all(|thread| {
-            let stat = fs::read_to_string(thread.path().join("stat")).unwrap_or_default();
+        // The busy one is mostly the last, below a shell or a launcher.
+        self.tree().into_iter().rev().flat_map(threads).flatten().all(|thread| {
+            // One short read has the id, the name and the state.
+            let mut stat = [0; 64];
+            let length = fs::File::open(thread.path().join("stat"))
+                .and_then(|mut file| file.read(&mut stat));
+            let stat = String::from_utf8_lossy(&stat[..length.unwrap_or_default()]);
             stat.rsplit_once(") ").is_none_or(|(_, fields)| fields.starts_with(['S', 'Z']))
         })
     }

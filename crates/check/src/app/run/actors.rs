@@ -276,6 +276,10 @@ impl<'a, 'b> Actors<'a, 'b> {
         operation.execution.is_some() && operation.ended.is_none()
     }
 
+    fn has_exited(&self, slot: Slot) -> bool {
+        self.states[slot].execution.as_ref().and_then(Execution::has_succeeded).is_some()
+    }
+
     fn is_busy_worker(&self, slot: Slot) -> bool {
         slot.is_worker() && self.idle_at[slot] != Some(self.progress)
     }
@@ -382,10 +386,8 @@ impl<'a, 'b> Actors<'a, 'b> {
     /// Ends an operation whose command has exited, unless its application may still send a
     /// statement. It has sent none for `quiet`.
     fn try_end(&mut self, slot: Slot, quiet: Duration) -> bool {
-        let execution = self.states[slot].execution.as_ref();
-        let has_exited = execution.is_some_and(|it| it.has_succeeded().is_some());
         let linger = self.timing.linger;
-        if !has_exited
+        if !self.has_exited(slot)
             || quiet < linger
             || quiet < waits::BUSY_AFTER_RESPONSE && !self.is_asleep(slot)
         {
@@ -437,7 +439,9 @@ impl<'a, 'b> Actors<'a, 'b> {
             }
             // Time spent waiting for a core is no sleep, so a loaded machine causes no stall.
             let since = Instant::now();
-            self.await_change(slot, waits::TICK).await?;
+            // An application mostly falls asleep right after its response.
+            let tick = if self.has_exited(slot) { quiet_since.elapsed() } else { waits::TICK };
+            self.await_change(slot, tick.clamp(waits::FIRST_TICK, waits::TICK)).await?;
             if quiet_since.elapsed() >= waits::TICK && self.is_asleep(slot) {
                 sleep += since.elapsed().min(2 * waits::TICK);
                 self.longest_sleep = self.longest_sleep.max(sleep);
