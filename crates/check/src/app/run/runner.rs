@@ -52,6 +52,8 @@ pub(crate) struct Runner<'a> {
     pub busy: Duration,
     /// The part of that in which it waited for the polls of workers.
     pub poll_wait: Duration,
+    /// The names of the recorded requests that A's application has not served yet.
+    pub cold_requests: BTreeSet<Option<String>>,
 
     /// Whether the applications may hold values from a run, which a restore does not remove.
     has_cached_state: bool,
@@ -67,6 +69,7 @@ impl<'a> Runner<'a> {
             runs: 0,
             busy: Duration::ZERO,
             poll_wait: Duration::ZERO,
+            cold_requests: BTreeSet::new(),
 
             has_cached_state: false,
         }

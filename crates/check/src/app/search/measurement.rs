@@ -72,6 +72,12 @@ pub(super) async fn measure<'a>(
         runner.calibration = profiles
             .iter()
             .fold(learned.unwrap_or_default(), |known, own| known.with(&own.calibration));
+        if runner.cold_requests.remove(&operations.get(Role::A).name) {
+            // A first request fills caches, and so has steps that no later one has.
+            let warm_up = Conditions { is_warm_up: true, ..Conditions::default() };
+            runner.run_under(operations, &operations.alone(Role::A), &warm_up).await?;
+            runner.testbed.gate().forget_idle_statements();
+        }
         if !operations.has_one_operation()
             && !success::is_replayed(
                 visitor,

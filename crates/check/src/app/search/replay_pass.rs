@@ -262,7 +262,7 @@ fn note_unowned_writes(selection: &mut Selection, tables: BTreeSet<String>) {
     }
 }
 
-/// Sends each request to both applications of a further testbed, which fills their caches. Returns
+/// Sends each request to B's application in a further testbed, which fills its caches. Returns
 /// the index of each request that does not replay there, with what it got.
 pub(super) async fn warm_up(
     runner: &mut Runner<'_>,
@@ -272,10 +272,8 @@ pub(super) async fn warm_up(
     for (index, (operation, calibration)) in requests.iter().enumerate() {
         runner.calibration = calibration.clone();
         let operations = OperationPair::new(runner.project(), [operation; 2]);
-        for role in Role::OPERATIONS {
-            let replayed = replay(runner, &operations, role).await?;
-            failures.extend(replayed.err().map(|(_, difference)| (index, difference)));
-        }
+        let replayed = replay(runner, &operations, Role::B).await?;
+        failures.extend(replayed.err().map(|(_, difference)| (index, difference)));
     }
     Ok(failures)
 }

@@ -115,6 +115,8 @@ impl<'a> Check<'a> {
         let replays = replays?;
         for other in others {
             other.ignored = first.ignored.clone();
+            other.cold_requests =
+                operations.iter().map(|operation| operation.name.clone()).collect();
             other.testbed.gate().add_background(&first.testbed.gate().borrow().background);
             other.testbed.gate().forget_idle_statements();
         }
