@@ -15,7 +15,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Callable, Generator
-from contextlib import closing
+from contextlib import closing, suppress
 from functools import partial
 from pathlib import Path
 from statistics import median
@@ -148,27 +148,47 @@ def time_operations() -> None:
     print((time.monotonic() - started) / DIRECT_RUNS)
 
 
-def recording(locklab: str) -> None:
-    """Records a journey in django-oscar. Progress lines come every 2 s, which is the precision."""
+def cpu_ticks() -> tuple[int, int]:
+    """The CPU time of the running Locklab, without its children, and that of the whole machine."""
+    own = 0
+    pending = [str(os.getpid())]
+    names: list[str] = []
+    while pending:
+        process = Path("/proc", pending.pop())
+        with suppress(OSError):
+            name, fields = (process / "stat").read_text().split(" (", 1)[1].rsplit(") ", 1)
+            names.append(name)
+            # With isolation, the check runs in a further process of the same name.
+            if names[1:2] == [name]:
+                own += sum(map(int, fields.split()[11:13]))
+            pending += (process / "task" / process.name / "children").read_text().split()
+    user, nice, system = map(int, Path("/proc/stat").read_text().split()[1:4])
+    return own, user + nice + system
+
+
+def sweep(locklab: str, jobs: int) -> float:
+    """The time from the end of a journey in django-oscar until each request has had two schedules.
+
+    Progress lines come every 2 s, which is the precision.
+    """
     python = ROOT / ".venv/oscar/bin/python"
-    command = [locklab, "check-app", "--record", "--setup", f"{python} oscar/shop.py setup 20"]
+    command = [locklab, "check-app", "--record", f"--jobs={jobs}"]
+    command += ["--setup", f"{python} oscar/shop.py setup 20"]
     command += ["--serve", f"{python} oscar/shop.py serve", "--", str(python), "oscar/journey.py"]
-    marks = {
-        "start": "Recording the requests",
-        "end": "Checking ",
-        "first finding": "Found ",
-        "two schedules for every request": r"Searching .*: ([2-9]|\d\d+) of|^Recorded: ",
-    }
-    times: dict[str, float] = {}
-    for seconds, line in timed_lines(command, ROOT / "tests/check-app"):
-        times = {name: seconds for name, mark in marks.items() if re.search(mark, line)} | times
-        if len(times) == len(marks):
-            break
-    journey = times["end"] - times["start"]
-    print(f"Oscar's recorded journey: {journey:.1f} s")
-    for name in list(marks)[2:]:
-        after = times[name] - times["end"]
-        print(f"  {name}: {after:.1f} s after its end, or {after / journey:.1f} journeys")
+    with closing(timed_lines(command, ROOT / "tests/check-app")) as lines:
+        start = next(at for at, line in lines if "Checking " in line)
+        own_before, all_before = cpu_ticks()
+        end = next(at for at, line in lines if re.search(r"Searching .*: ([2-9]|\d\d+) of", line))
+        own_after, all_after = cpu_ticks()
+    share = (own_after - own_before) / (all_after - all_before)
+    print(f"Oscar, {locklab} --jobs={jobs}: {end - start:.0f} s, with {share:.0%} of the CPU")
+    return end - start
+
+
+def compare_sweeps(own: str, *older: str) -> None:
+    one, two = sweep(own, 1), sweep(own, 2)
+    for seconds in [sweep(binary, 1) for binary in older]:
+        print(f"Oscar: {one / seconds:.2f} of the older time, {two / seconds:.2f} with two jobs")
 
 
 def main() -> None:
@@ -181,7 +201,8 @@ def main() -> None:
         compare(name, binaries)
     print(f"A schedule with --jobs 2: {schedule(binaries[0], 10, STATEMENTS, '--jobs=2'):.3f} s")
     print(f"Two operations without a schedule: {direct(binaries[0]):.3f} s")
-    recording(binaries[0])
+    compare_sweeps(*binaries)
 
 
-main()
+if __name__ == "__main__":
+    main()
