@@ -50,3 +50,20 @@ async fn exhaustive_a_poll_that_uses_up_the_time_is_named() {
         sweep("--jobs 1 --time 45s --worker 'python server.py work 5'", "/enqueue").await;
     assert!(report.to_string().contains("the worker, which polls every"), "{report:#}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_trial_needs_no_restart_and_leaves_no_trace() {
+    for db in ["postgres", "mysql"] {
+        let starts = tempfile::NamedTempFile::new().unwrap();
+        let serve = format!("STARTS={} python trials.py", starts.path().display());
+        let flags =
+            format!("--jobs 1 --db {db} --setup 'python trials.py setup' --serve '{serve}'");
+        let (_, report) = sweep(&flags, "/book /count").await;
+        let [first, second] = [0, 1].map(|index| &report["findings"][index]["fix"]);
+        assert!(first["tried"] == "serializable" && first["status"] == "verified", "{report:#}");
+        assert!(second["tried"] == "for-update" && second["status"] == "verified", "{report:#}");
+        assert!(!second.to_string().contains("loser"), "SERIALIZABLE has stayed: {second}");
+        assert_eq!(std::fs::read_to_string(starts).unwrap().lines().count(), 2);
+    }
+}

@@ -1,6 +1,9 @@
 //! Relays a PostgreSQL connection. Each statement is a step, also if several arrive at once.
 
-use std::{collections::BTreeSet, mem, slice};
+use std::{
+    collections::{BTreeSet, VecDeque},
+    mem, slice,
+};
 
 use crate::{
     app::{
@@ -58,6 +61,8 @@ struct Relay<'a> {
     is_unlocked: bool,
     /// Whether the trial of a fix has changed the default isolation level.
     is_serializable: bool,
+    /// For each `Parse` that has no answer yet, whether Locklab added it.
+    own_parses: VecDeque<bool>,
     /// After an error, the server discards messages until `Sync`.
     is_discarding: bool,
     in_transaction: bool,
@@ -76,6 +81,7 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         guard: session.guard(),
         is_unlocked: false,
         is_serializable: false,
+        own_parses: VecDeque::new(),
         session,
         is_discarding: false,
         in_transaction: false,
@@ -92,12 +98,22 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
             notice = relay.server.next(message_length) => {
                 let notice = notice?;
                 relay.track(&notice);
-                relay.client.send(&notice).await;
+                if !relay.answers_own_parse(notice[0]) {
+                    relay.client.send(&notice).await;
+                }
                 continue;
             }
         };
         let rewrite = |text: &[u8]| relay.session.rewritten(text, Dialect::Postgres);
-        let request = messages::with_text(&request, rewrite).unwrap_or(request);
+        let mut request = messages::with_text(&request, rewrite).unwrap_or(request);
+        if let Some([parse, bind]) = requests.rebind(&request, rewrite) {
+            requests.read(&parse);
+            pipeline.bytes.extend(parse);
+            relay.own_parses.push_back(true);
+            request = bind;
+        } else if request[0] == b'P' {
+            relay.own_parses.push_back(false);
+        }
         let executed = requests.read(&request);
         // `Requests` remembers only so many texts, so a statement is also checked when it is parsed.
         if relay.guard.is_some()
@@ -248,6 +264,10 @@ impl Relay<'_> {
         }
         if !self.session.in_transaction() {
             self.deferred.clear();
+        }
+        // After an error, the server has skipped the rest.
+        if last[0] != b'H' {
+            self.own_parses.clear();
         }
         self.client.send(&mem::take(&mut self.held)).await;
         Ok(())
@@ -467,7 +487,7 @@ impl Relay<'_> {
             let tag = response[0];
             self.track(&response);
             responses.read(&response);
-            if !hidden.contains(&tag) {
+            if !hidden.contains(&tag) && !self.answers_own_parse(tag) {
                 self.client.append(&mut self.held, &response).await;
             }
             let is_last = match until {
@@ -498,6 +518,11 @@ impl Relay<'_> {
                 return Ok(());
             }
         }
+    }
+
+    /// Whether a response is a `ParseComplete` that the client does not expect.
+    fn answers_own_parse(&mut self, tag: u8) -> bool {
+        tag == b'1' && self.own_parses.pop_front() == Some(true)
     }
 
     fn track(&mut self, response: &[u8]) {

@@ -79,7 +79,7 @@ pub(super) fn execute(text: &str) -> Vec<u8> {
     .concat()
 }
 
-/// A `Query` or `Parse` with the text that `rewrite` returns for its own.
+/// A `Query` or an unnamed `Parse` with the text that `rewrite` returns for its own.
 pub(super) fn with_text(
     request: &[u8],
     rewrite: impl FnOnce(&[u8]) -> Option<String>,
@@ -88,7 +88,7 @@ pub(super) fn with_text(
     let end_of = |start: usize| Some(start + body[start..].iter().position(|byte| *byte == 0)?);
     let start = match request[0] {
         b'Q' => 0,
-        b'P' => end_of(0)? + 1,
+        b'P' if body.starts_with(b"\0") => 1,
         _ => return None,
     };
     let end = end_of(start)?;
@@ -183,6 +183,25 @@ pub(crate) struct Requests {
 }
 
 impl Requests {
+    /// For a `Bind` of a named statement that `rewrite` changes: an unnamed `Parse` of the new text,
+    /// and a `Bind` of that. The named statement stays as it is, because it outlives the trial of a fix.
+    pub(super) fn rebind(
+        &self,
+        request: &[u8],
+        rewrite: impl FnOnce(&[u8]) -> Option<String>,
+    ) -> Option<[Vec<u8>; 2]> {
+        let mut fields = Fields::of(request.starts_with(b"B").then_some(request)?);
+        let portal = fields.string()?;
+        let (text, types) = self.prepared.get(&fields.string().filter(|name| !name.is_empty())?)?;
+        let mut parse = format!("\0{}\0", rewrite(text.as_bytes())?).into_bytes();
+        parse.extend((types.len() as u16).to_be_bytes());
+        parse.extend(types.iter().flat_map(|data_type| data_type.to_be_bytes()));
+        Some([
+            message(b'P', &parse),
+            message(b'B', &[portal.as_bytes(), b"\0\0", fields.0].concat()),
+        ])
+    }
+
     /// The text and the values of the statement that a message executes, if any.
     pub(crate) fn read(&mut self, message: &[u8]) -> Option<(String, Vec<String>)> {
         let mut fields = Fields::of(message);

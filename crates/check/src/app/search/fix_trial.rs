@@ -12,7 +12,7 @@ use crate::{
             coverage::Shard,
             ids::Role,
             plan::{Experiment, Plan},
-            statement::{parsed::Label, reply::Conflict},
+            statement::{dialect::Dialect, parsed::Label, reply::Conflict},
             step::Step,
             verdict::Severity,
         },
@@ -70,7 +70,9 @@ impl FixTrial<'_, '_> {
                 gate.set_rewrite(Some(Rewrite::ForUpdate(*label)));
                 let trial = self.search(Some(*label)).await;
                 gate.set_rewrite(None);
-                self.forget_rewrite(*label).await?;
+                if self.runner.project().db == Dialect::Mysql {
+                    self.forget_rewrite(*label).await?;
+                }
                 trial
             }
             Candidate::Serializable => {
@@ -120,7 +122,7 @@ impl FixTrial<'_, '_> {
         Ok(())
     }
 
-    /// A run with the fix. If a connection had prepared the statement without it, the applications
+    /// A run with the fix. If a MySQL connection had prepared the statement without it, the applications
     /// are restarted, and the run is repeated.
     async fn run_fixed(&mut self, plan: &Plan, label: Option<Label>) -> Fallible<Run> {
         let run = runs::run(self.runner, self.baseline, plan).await?;
