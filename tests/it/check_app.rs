@@ -23,6 +23,7 @@ mod run_counts;
 mod safety;
 mod search;
 mod secrets;
+mod suites;
 mod sweeps;
 mod symptoms;
 mod transparency;

@@ -3,6 +3,7 @@
 
 mod cookie_jar;
 pub(crate) mod database_guard;
+pub(crate) mod direct_access;
 pub mod fuzzing;
 pub(crate) mod gate;
 pub(crate) mod http;

@@ -2,6 +2,7 @@
 //! worth checking.
 
 pub(crate) mod clients;
+mod fixtures;
 mod queue;
 pub(crate) mod recorder;
 mod relayed_request;

@@ -88,6 +88,8 @@ pub(crate) const IDLE_REQUEST: Duration = Duration::from_secs(2);
 pub(crate) const OWN_REQUEST: Duration = Duration::from_millis(100);
 /// A recorded request and its jobs are over once nothing has happened for this long.
 pub(crate) const SETTLED: Duration = Duration::from_millis(200);
+/// For the next statement of a client's migration, before a request may run.
+pub(crate) const MIGRATION: Duration = Duration::from_millis(100);
 /// For the user's client to end.
 pub(crate) const CLIENT: Duration = Duration::from_secs(30 * 60);
 /// For the other buyer to come to its next write.

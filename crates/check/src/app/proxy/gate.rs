@@ -25,8 +25,8 @@ use crate::app::{
     },
     project::secrets::Secrets,
     proxy::{
-        cookie_jar::CookieJar, database_guard::DatabaseGuard, idle_log::IdleLog,
-        statement_cache::StatementCache,
+        cookie_jar::CookieJar, database_guard::DatabaseGuard, direct_access::DirectAccess,
+        idle_log::IdleLog, statement_cache::StatementCache,
     },
 };
 
@@ -112,7 +112,8 @@ pub(crate) struct Traffic {
     /// Counts the runs. A step of an earlier run is no longer held.
     run: usize,
     /// Whether steps are only recorded, and pass at once.
-    is_recording: bool,
+    pub(super) is_recording: bool,
+    pub direct: DirectAccess,
     /// Counts how often the applications were stopped.
     pub generation: usize,
     pub clients: EnumMap<Slot, Client>,
@@ -398,6 +399,13 @@ impl Gate {
             traffic.is_recording = true;
             traffic.clients[slot].is_scheduled = true;
         });
+    }
+
+    pub(crate) fn update_direct<T: Default>(
+        &self,
+        update: impl FnOnce(&mut DirectAccess) -> T,
+    ) -> T {
+        self.update(|traffic| update(&mut traffic.direct))
     }
 
     /// What has been recorded since the last call.

@@ -19,6 +19,7 @@ use crate::{
         },
         proxy::{
             database_guard::ConnectionGuard,
+            direct_access::Bypass,
             gate::{Admission, Gate, Queues, Rewrite, Ticket},
         },
     },
@@ -29,7 +30,7 @@ const PREAMBLE_MAX: usize = 3;
 
 pub(crate) struct Session {
     pub gate: Gate,
-    /// `None` for the setup.
+    /// `None` for the setup, and for the client of a recording.
     pub slot: Option<Slot>,
     /// The Redis database that it has selected.
     pub database: u8,
@@ -52,6 +53,11 @@ pub(crate) struct Session {
     script: Option<String>,
     /// The queues of its blocking fetch, while that is at Redis.
     fetch: Option<Queues>,
+    /// That of the open transaction.
+    bypass: Bypass,
+    /// Whether a recording's client has a statement in progress, and may hold locks.
+    is_direct: bool,
+    has_direct_write: bool,
 }
 
 impl Session {
@@ -74,6 +80,9 @@ impl Session {
             is_claim: false,
             script: None,
             fetch: None,
+            bypass: Bypass::None,
+            is_direct: false,
+            has_direct_write: false,
         }
     }
 
@@ -88,6 +97,7 @@ impl Session {
     /// `None` on a server that Locklab has started.
     pub(super) fn guard(&self) -> Option<ConnectionGuard> {
         let client = match self.slot {
+            None if self.gate.borrow().is_recording => "the client",
             None => "the setup",
             Some(slot) if slot.is_worker() => "the worker",
             Some(_) => "the application",
@@ -101,8 +111,10 @@ impl Session {
 
     /// `None` during the setup, whose statements are not looked at.
     pub(crate) fn parse(&self, batch: &[Query], dialect: Dialect) -> Option<Statement> {
-        self.slot?;
         let traffic = self.gate.borrow();
+        if self.slot.is_none() && !traffic.is_recording {
+            return None;
+        }
         Some(traffic.statements.lock().parse(batch, dialect, traffic.catalog.as_ref()?))
     }
 
@@ -131,7 +143,15 @@ impl Session {
 
     /// Waits until the statement may be sent.
     pub(crate) async fn hold(&mut self, statement: Option<Statement>) -> Result<(), Closed> {
-        let Some((slot, statement)) = self.slot.zip(statement) else { return Ok(()) };
+        let Some(statement) = statement else { return Ok(()) };
+        self.bypass = self.bypass.max(Bypass::of(&statement, self.slot.is_none()));
+        if statement.facts.is_definition && statement.facts.mentions("database") {
+            self.gate.update_direct(|direct| direct.needs_exclusive_database = true);
+        }
+        let Some(slot) = self.slot else {
+            self.await_direct_turn(statement.kind).await;
+            return Ok(());
+        };
         if statement.is_pool_reset {
             // Without a lock to release, no other session can notice it.
             if !mem::take(&mut self.may_have_lock) {
@@ -203,6 +223,40 @@ impl Session {
         Ok(())
     }
 
+    /// Holds a write of a recording's client, unless the present request may be waiting for its locks.
+    async fn await_direct_turn(&mut self, kind: Kind) {
+        if kind != Kind::Write && !self.has_direct_write {
+            return;
+        }
+        if !mem::replace(&mut self.is_direct, true) {
+            self.gate.update_direct(|direct| direct.pending += 1);
+        }
+        if !mem::replace(&mut self.has_direct_write, true) {
+            self.gate.subscribe().wait_for(|traffic| !traffic.direct.is_held).await.ok();
+        }
+    }
+
+    /// A bypass is reported until its transaction ends, because only then do others see its effect.
+    fn report_direct_access(&mut self, in_transaction: bool) {
+        let is_direct = mem::take(&mut self.is_direct);
+        if is_direct || self.bypass > Bypass::None {
+            self.gate.update_direct(|direct| {
+                direct.bypass = direct.bypass.max(self.bypass);
+                if is_direct {
+                    direct.pending -= 1;
+                    direct.active_at = Some(Instant::now());
+                    if self.bypass > Bypass::None {
+                        direct.bypassed_at = direct.active_at;
+                    }
+                }
+            });
+        }
+        if !in_transaction {
+            self.bypass = Bypass::None;
+            self.has_direct_write = false;
+        }
+    }
+
     /// Gives up the statement of a [`Self::hold`] that was cancelled.
     pub(crate) fn withdraw(&mut self) {
         self.idle_label = None;
@@ -240,6 +294,7 @@ impl Session {
         reply: Reply,
         in_transaction: bool,
     ) -> Result<(), Closed> {
+        self.report_direct_access(in_transaction);
         let is_lost = self.must(Tampering::LoseReply);
         let is_claim = mem::take(&mut self.is_claim);
         if let Some(slot) = self.slot.filter(|_| is_claim && !reply.is_empty() && !reply.is_error())
@@ -295,6 +350,7 @@ impl Session {
 
 impl Drop for Session {
     fn drop(&mut self) {
+        self.report_direct_access(false);
         if let Some(ticket) = self.step {
             self.gate.answer(
                 ticket,

@@ -17,15 +17,17 @@ use crate::{
             ids::Slot,
             statement::{parsed::Label, sql_facts::Kind},
             step::Step,
-            table,
+            table::{self, Change},
         },
         project::{ignored_data::Ignored, recorded_request, settings::RecordingSettings},
         proxy::{
+            direct_access::Bypass,
             idle_log::IdleStatement,
             public_relay::{Arrival, PublicRelay},
         },
         recording::{
             clients::Clients,
+            fixtures,
             queue::Queue,
             relayed_request::RelayedRequest,
             saved_requests::SavedRequest,
@@ -42,6 +44,9 @@ use crate::{
 const REQUESTS_MAX: usize = 20_000;
 /// How many requests that have yielded are kept open.
 const YIELDED_MAX: usize = 200;
+/// The entries and the bytes of the undo log that a checked request may have.
+const ENTRIES_MAX: usize = 50_000;
+const WRITTEN_MAX: usize = 32 << 20;
 const OVERLAP: &str =
     "it idled for 2 s, so later requests ran beside it, and its writes may have overlapped theirs";
 const OVERDUE: &str = "its response did not end in time. If it is only slow, raise --patience";
@@ -55,8 +60,8 @@ struct Recorder<'r, 'a> {
     yielded: VecDeque<RelayedRequest>,
     /// Whether a request may have written files since they were last read.
     has_written: bool,
-    /// The tables that requests have created. Their rows can be neither compared nor restored.
-    unlogged_tables: BTreeSet<String>,
+    /// When the last request ended its turn.
+    turn_ended_at: Instant,
     /// Whether the last request was for a file, and sent no statement.
     follows_static_file: bool,
     selection: Selection,
@@ -72,7 +77,7 @@ pub(crate) async fn record(
     saved: &mut Vec<SavedRequest>,
 ) -> Fallible<Selection> {
     let Runner { testbed, ignored, .. } = runner;
-    testbed.gate().begin_recording(Slot::A);
+    testbed.begin_recording().await?;
     let queue = Queue::new(&mut relay.arrivals, Clients::start(testbed, settings, address)?);
     let mut recorder = Recorder {
         testbed,
@@ -81,7 +86,7 @@ pub(crate) async fn record(
         queue,
         yielded: VecDeque::new(),
         has_written: true,
-        unlogged_tables: BTreeSet::new(),
+        turn_ended_at: Instant::now(),
         follows_static_file: false,
         selection: Selection::default(),
         saved,
@@ -101,9 +106,13 @@ impl Recorder<'_, '_> {
         let context = self.testbed.context;
         let patience = context.project.patience;
         let deadline = Instant::now() + waits::CLIENT;
-        let mut active_at = Instant::now();
         context.progress("Recording");
         let reason = loop {
+            self.testbed.release_databases();
+            let (is_writing, wrote_at) = self.client_writes();
+            let active_at = self.turn_ended_at.max(wrote_at.unwrap_or(self.turn_ended_at));
+            // A request would see half of a migration. But the client may also be waiting for that request.
+            let may_relay = !is_writing || self.turn_ended_at.elapsed() > patience;
             let is_command = !self.queue.clients.processes().is_empty();
             if let Some(status) = self.testbed.processes[Slot::A].as_ref().and_then(Process::status)
             {
@@ -128,15 +137,17 @@ impl Recorder<'_, '_> {
                     "the client was stopped after {} minutes. Record a shorter journey",
                     waits::CLIENT.as_secs() / 60
                 );
-            } else if let Some((arrival, partner)) = self.queue.next() {
+            } else if may_relay && let Some((arrival, partner)) = self.queue.next() {
+                self.testbed.gate().update_direct(|direct| direct.is_held = true);
                 self.record_request(arrival, partner).await?;
+                self.testbed.gate().update_direct(|direct| direct.is_held = false);
                 context.progress(format!(
                     "Recording: {}, {} to check",
                     counted(self.selection.summary.requests as u64, "request", "requests"),
                     self.selection.selected.len()
                 ));
-                active_at = Instant::now();
-            } else if self.queue.clients.have_ended() {
+                self.turn_ended_at = Instant::now();
+            } else if may_relay && self.queue.clients.have_ended() {
                 // In lockstep, the second buyer may be refused, because the stock is scarce.
                 match self
                     .queue
@@ -149,7 +160,7 @@ impl Recorder<'_, '_> {
                     Some(status) => break format!("the client failed ({status})"),
                     None => return Ok(None),
                 }
-            } else if is_command && active_at.elapsed() > patience {
+            } else if is_command && may_relay && active_at.elapsed() > patience {
                 break format!(
                     "the client sent no request for {}, and was stopped. If it is only slow, raise --patience",
                     seconds(patience)
@@ -164,12 +175,30 @@ impl Recorder<'_, '_> {
         Ok(Some(self.testbed.commands.explain(&reason, &client).await.0))
     }
 
+    /// Whether the client is writing to the database itself, and when it last did.
+    fn client_writes(&self) -> (bool, Option<Instant>) {
+        let direct = &self.testbed.gate().borrow().direct;
+        (
+            direct.pending > 0
+                || direct.bypassed_at.is_some_and(|at| at.elapsed() < waits::MIGRATION),
+            direct.active_at,
+        )
+    }
+
+    /// Whether a request or a statement waits for its turn.
+    fn is_awaited(&self) -> bool {
+        !self.queue.is_empty() || self.testbed.gate().borrow().direct.pending > 0
+    }
+
     /// `partner` is the other buyer's request, in lockstep.
     async fn record_request(&mut self, arrival: Arrival, partner: Option<Arrival>) -> Fallible<()> {
         let observed = self.relay(arrival, false).await?;
         let name = self
             .selection
             .offer(observed, self.settings, |replaced| self.testbed.checkpoints.keep(replaced));
+        if name.is_some() {
+            self.testbed.mark_sequences().await?;
+        }
         let is_new = self.selection.selected.last().is_some_and(|last| !last.request.is_repeat);
         if let Some(name) = name.as_ref().filter(|_| is_new) {
             self.testbed.context.notify(&format!("Recorded {name}"));
@@ -187,7 +216,9 @@ impl Recorder<'_, '_> {
         let looks_static =
             recorded_request::looks_static(arrival.request.method(), arrival.request.uri());
         // A page may load hundreds of files, which all have the same state before them.
-        if !(looks_static && self.follows_static_file) {
+        if !(looks_static && self.follows_static_file)
+            || self.client_writes().1 > Some(self.turn_ended_at)
+        {
             self.testbed.advance(mem::replace(&mut self.has_written, !is_safe) || !is_safe).await?;
         }
         self.testbed.context.files.borrow_mut().begin_run(None)?;
@@ -211,20 +242,10 @@ impl Recorder<'_, '_> {
         let (steps, exchanges, violation) = gate.take_recorded();
         self.follows_static_file = looks_static && steps.is_empty();
         let (request, body_problem) = relayed.take_request();
-        let mut changes = Vec::new();
-        let mut changes_schema = steps.iter().any(|step| step.statement.defeats_undo_log);
-        let has_definition = steps.iter().any(|step| step.statement.facts.is_definition);
-        let may_have_written = has_job || has_definition || steps.iter().any(Step::has_effect);
-        for store in self.testbed.stores.iter_mut().filter(|_| may_have_written) {
-            if store.has_changes().await? {
-                changes.extend(store.changes().await?);
-            }
-            if has_definition && store.has_changed_schema().await? {
-                changes_schema = true;
-                store.adopt_schema().await?;
-                self.unlogged_tables.extend(store.unlogged_tables().await?);
-            }
-        }
+        let (changes, restore_problem) = match self.read_changes(&steps, has_job).await? {
+            Ok(changes) => (changes, None),
+            Err(problem) => (Vec::new(), Some(problem)),
+        };
         let mut observed = Observed::new(
             request,
             History::of_recording(steps, exchanges, changes),
@@ -232,19 +253,11 @@ impl Recorder<'_, '_> {
             relayed.responded_at,
         );
         observed.note_later_work(has_job, has_ended);
-        let unlogged = self.unlogged_write(&observed.run).filter(|_| !changes_schema);
-        if let Some(reason) = &unlogged {
-            self.selection
-                .summary
-                .failure
-                .get_or_insert_with(|| format!("a request cannot be checked: {reason}"));
-        }
-        observed.problem = violation.or(unlogged).or_else(|| {
-            let schema = changes_schema.then_some(
-                "it changes the schema, which a recording cannot restore. Let the setup do that",
-            );
+        // MySQL reports no changed row for `TRUNCATE` or a migration.
+        observed.writes |= restore_problem.is_some() && !is_safe;
+        observed.problem = violation.or(restore_problem).or_else(|| {
             let no_response = (observed.request.status == 0).then_some("it got no response");
-            yield_reason.or(schema).or(no_response).or(body_problem).map(str::to_owned)
+            yield_reason.or(no_response).or(body_problem).map(str::to_owned)
         });
         if self.testbed.context.project.runs_file.is_some() {
             self.saved.push(SavedRequest::of(&observed, has_ended, is_partner));
@@ -261,27 +274,47 @@ impl Recorder<'_, '_> {
         Ok(observed)
     }
 
-    /// Why the writes of a request went unobserved, if they did.
-    fn unlogged_write(&self, run: &History) -> Option<String> {
-        let is_written = |table: &&String| {
-            let mut writes =
-                run.steps.iter().filter(|step| step.has_effect()).map(|step| &step.statement);
-            // Another schema may have a table of the same name.
-            let is_logged =
-                run.state.changes.iter().any(|change| table::word(&change.table.name) == **table);
-            !is_logged
-                && !self.ignored.has_word(table)
-                && writes.any(|write| {
-                    write
-                        .target
-                        .as_ref()
-                        .map_or_else(|| write.facts.mentions(table), |own| own == *table)
-                })
-        };
-        let table = self.unlogged_tables.iter().find(is_written)?;
-        Some(format!(
-            "it writes {table}, which was created during the recording, and so is not compared. Let the setup create that table"
-        ))
+    /// The rows that a request has changed, or else why it is not checked.
+    async fn read_changes(
+        &mut self,
+        steps: &[Step],
+        has_job: bool,
+    ) -> Fallible<Result<Vec<Change>, String>> {
+        let bypass = self.testbed.gate().borrow().direct.bypass;
+        if bypass > Bypass::None && self.testbed.was_migrated().await? {
+            return Ok(Err(
+                "it changes the schema. To check it, make it a named operation".to_owned()
+            ));
+        }
+        if self.settings.only.is_empty() && fixtures::is_reset(steps) {
+            return Ok(Err("it resets the database, as a test suite does. To check it, make it a named operation".to_owned()));
+        }
+        if bypass == Bypass::Certain {
+            let step = steps.iter().find(|step| step.statement.defeats_undo_log);
+            let statement = step.map_or_else(
+                || "a statement of its job".to_owned(),
+                |step| format!("`{}`", step.statement.text),
+            );
+            return Ok(Err(format!(
+                "a recording cannot undo {statement} after each run. To check it, make it a named operation"
+            )));
+        }
+        let mut changes = Vec::new();
+        for store in
+            self.testbed.stores.iter_mut().filter(|_| has_job || steps.iter().any(Step::has_effect))
+        {
+            match store.log_size().await? {
+                [0, _] => {}
+                [..ENTRIES_MAX, ..WRITTEN_MAX] => changes.extend(store.changes().await?),
+                _ => {
+                    return Ok(Err(format!(
+                        "it writes more than {ENTRIES_MAX} rows or {} MiB. Record it with less data",
+                        WRITTEN_MAX >> 20
+                    )));
+                }
+            }
+        }
+        Ok(Ok(changes))
     }
 
     /// Returns why the request has yielded instead, if it has.
@@ -289,6 +322,7 @@ impl Recorder<'_, '_> {
         let deadline = Instant::now() + self.testbed.context.project.patience;
         loop {
             relayed.ended.run_until_cancelled(self.queue.receive()).await;
+            self.testbed.release_databases();
             relayed.observe(self.testbed.gate());
             if relayed.ended.is_cancelled() {
                 return None;
@@ -297,7 +331,7 @@ impl Recorder<'_, '_> {
             if relayed.active_at.elapsed() >= waits::OWN_REQUEST {
                 self.queue.pass_own_requests(app, self.testbed.addresses[&Slot::A].app);
             }
-            let is_in_the_way = !self.queue.is_empty() || self.queue.clients.have_ended();
+            let is_in_the_way = self.is_awaited() || self.queue.clients.have_ended();
             if is_in_the_way && relayed.may_yield() && app.is_asleep() {
                 return Some(OVERLAP);
             }
@@ -382,7 +416,9 @@ impl Recorder<'_, '_> {
         let mut writes = traffic.steps.iter().filter(|step| step.has_effect());
         let is_pending = match traffic.exchanges.first().and_then(|exchange| exchange.status) {
             Some(202) => !writes.any(|step| step.follows_response),
-            Some(..400) => writes.next().is_none() && self.queue.is_empty(),
+            Some(..400) => {
+                writes.next().is_none() && self.queue.is_empty() && traffic.direct.pending == 0
+            }
             _ => false,
         };
         is_pending && !relayed.request.method.is_safe() && responded_at.elapsed() < waits::LATE_WORK

@@ -15,7 +15,10 @@ use crate::{
         project::{operation::Operation, operation_pair::OperationPair},
         results::pair_result::{PairResult, Skip},
         run::{actors::Conditions, calibration::Calibration, runner::Runner},
-        search::{replay_pass, runs, serial_runs},
+        search::{
+            replay_pass::{self, Mismatch},
+            runs, serial_runs,
+        },
     },
     engine::inconclusive::{Fallible, inconclusive},
 };
@@ -122,7 +125,7 @@ pub(super) async fn measure<'a>(
                 runner.testbed.stores.iter().flat_map(|store| store.tables.clone()).collect();
             let baseline = serial_runs::measure(runner, operations.clone()).await;
             // With a copy, the operation may create the table that is to be ignored.
-            if context.copy_reason().is_none() {
+            if context.copy_reason().is_none() && context.project.recording.is_none() {
                 runner.ignored.check(&tables)?;
             }
             baseline?
@@ -137,7 +140,7 @@ async fn explain_refusal(runner: &mut Runner<'_>, operation: &Operation) -> Fall
     let own = OperationPair::new(runner.project(), [operation; 2]);
     Ok(match replay_pass::replay(runner, &own, Role::B).await? {
         Ok(_) => End::Invalid,
-        Err((_, difference)) => End::Expired(format!(
+        Err(Mismatch { difference, .. }) => End::Expired(format!(
             "some of its pairs did not run, because {difference}. Turn rate limits off for the check, and lengthen the lifetime of tokens"
         )),
     })

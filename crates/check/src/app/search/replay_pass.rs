@@ -7,7 +7,11 @@ use tokio::time::{self, Instant};
 use crate::{
     app::{
         judge::success,
-        model::{history::History, ids::Role, statement::parsed::Label},
+        model::{
+            history::History,
+            ids::Role,
+            statement::{parsed::Label, reply::Reply},
+        },
         project::{
             operation::Operation, operation_pair::OperationPair, recorded_request::RecordedRequest,
         },
@@ -31,17 +35,30 @@ enum Cause {
     )]
     Memory,
     #[strum(
-        to_string = "It probably depends on a file that has changed since. Name the folders that the application writes in `files`, or with --files"
+        to_string = "Its statement probably has a value that the application keeps in memory, or an id that a sequence gives only once. Turn such caches off for the check"
     )]
-    File,
+    Statement,
+    #[strum(to_string = "So it could not be sent again")]
+    Aborted,
     #[strum(
         to_string = "Its token or its signature has probably expired, or can be used only once. Lengthen its lifetime for the check"
     )]
     Token,
     #[strum(
-        to_string = "It depends on something that is not restored, such as a file outside of `files`, the time, or another server"
+        to_string = "Files of the project have changed since the recording began, and it may depend on one. Name the folders that the application writes in `files`, or with --files"
+    )]
+    File,
+    #[strum(
+        to_string = "Its rows and Redis keys were restored, so it depends on something else, such as the time, a cache in memory, a generated id, another server, or data on disk"
     )]
     Other,
+}
+
+/// How a replay differs from the recording.
+pub(super) struct Mismatch {
+    pub difference: String,
+    /// What its run suggests.
+    cause: Cause,
 }
 
 /// What the replays have shown about the tables that the recorded requests wrote.
@@ -88,12 +105,20 @@ pub(super) async fn replay_all(
         let operations = OperationPair::new(project, [operation; 2]);
         match replay(runner, &operations, Role::B).await? {
             Ok(run) => write_timing.add(&selected.tables, &WrittenTables::of(&run)),
-            Err((status, difference)) => {
-                let cause = match status {
+            Err(Mismatch { difference, cause }) => {
+                let cause = match cause {
+                    Cause::Aborted
+                        if operation.recorded().is_some_and(|request| {
+                            runner.testbed.checkpoints.loss(request.checkpoint).is_some()
+                        }) =>
+                    {
+                        cause
+                    }
                     _ if replay(runner, &operations, Role::A).await?.is_ok() => Cause::Memory,
-                    Some(401 | 403 | 419) => Cause::Token,
-                    _ if project.files.is_empty() => Cause::File,
-                    _ => Cause::Other,
+                    Cause::Other if runner.testbed.context.files.borrow().has_unnamed_changes() => {
+                        Cause::File
+                    }
+                    _ => cause,
                 };
                 failures.push((index, difference, cause));
             }
@@ -148,18 +173,20 @@ pub(super) async fn replay_all(
     Ok(replays)
 }
 
-/// The run, or else the status that it got, and how it differs from the recording.
 pub(super) async fn replay(
     runner: &mut Runner<'_>,
     operations: &OperationPair<'_>,
     role: Role,
-) -> Fallible<Result<History, (Option<u16>, String)>> {
+) -> Fallible<Result<History, Mismatch>> {
     let conditions = Conditions { is_warm_up: true, ..Conditions::default() };
     let run = match runner.run_under(operations, &operations.alone(role), &conditions).await {
         Ok(run) => run,
         Err(Inconclusive(reason)) => {
             runner.testbed.recover().await?;
-            return Ok(Err((None, shorten(&reason, 300).trim_end_matches('.').to_owned())));
+            return Ok(Err(Mismatch {
+                difference: shorten(&reason, 300).trim_end_matches('.').to_owned(),
+                cause: Cause::Aborted,
+            }));
         }
     };
     let Some(request) = operations
@@ -181,7 +208,21 @@ pub(super) async fn replay(
             own if own == recorded => "it changed nothing when it was sent again".to_owned(),
             own => format!("it got {recorded} in the recording, and {own} when it was sent again"),
         };
-    Ok(Err((status, difference)))
+    let error = run.steps_of(role).find_map(|step| match &step.reply {
+        Reply::Error { message, .. } => Some(message),
+        _ => None,
+    });
+    Ok(Err(match (status, error) {
+        (Some(401 | 403 | 419), _) => Mismatch { difference, cause: Cause::Token },
+        (_, Some(error)) => Mismatch {
+            difference: format!(
+                "{difference}, after the error `{}`",
+                runner.project().secrets.mask_output(error)
+            ),
+            cause: Cause::Statement,
+        },
+        _ => Mismatch { difference, cause: Cause::Other },
+    }))
 }
 
 fn most_fail(
@@ -273,7 +314,7 @@ pub(super) async fn warm_up(
         runner.calibration = calibration.clone();
         let operations = OperationPair::new(runner.project(), [operation; 2]);
         let replayed = replay(runner, &operations, Role::B).await?;
-        failures.extend(replayed.err().map(|(_, difference)| (index, difference)));
+        failures.extend(replayed.err().map(|mismatch| (index, mismatch.difference)));
     }
     Ok(failures)
 }

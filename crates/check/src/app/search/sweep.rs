@@ -56,9 +56,14 @@ impl<'a> Check<'a> {
         let runner = &mut self.runners[0];
         let tables: Vec<_> =
             runner.testbed.stores.iter().flat_map(|store| store.tables.clone()).collect();
-        runner.ignored.check(&tables)?;
+        match runner.ignored.check(&tables) {
+            Err(Inconclusive(reason)) if settings.client.is_some() => context
+                .notify(&format!("Unless the client migrates, the check will fail: {reason}.")),
+            checked => checked?,
+        }
         let mut selection =
             recorder::record(runner, settings, relay, address, &mut self.saved_requests).await?;
+        runner.ignored.check(&runner.testbed.checkpoints.tables())?;
         if selection.selected.is_empty() {
             return inconclusive(explain_empty(&selection, settings));
         }

@@ -3,11 +3,21 @@
 //! A checkpoint holds only the rows that differ from the checkpoint before it, so a recording costs
 //! what it changes, whatever its length.
 
-use std::{collections::BTreeMap, mem};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    mem,
+    rc::Rc,
+    sync::Arc,
+};
 
 use crate::app::{
+    model::table::Table,
     project::recorded_request::CheckpointId,
-    testbed::{database::undo_rows::RowDelta, files::FileSnapshot, redis_seed::RedisDump},
+    testbed::{
+        database::{schema::Schema, store::HighWaterMarks, undo_rows::RowDelta},
+        files::FileSnapshot,
+        redis_seed::RedisDump,
+    },
 };
 
 /// The bytes of the rows and the Redis values of all checkpoints.
@@ -17,6 +27,10 @@ const SIZE_MAX: usize = 256 << 20;
 pub(super) struct Checkpoint {
     /// For each store, the changes since the checkpoint before.
     pub(super) rows: Vec<RowDelta>,
+    /// That of each store. Checkpoints that need no rebuild between them share it.
+    pub(super) schemas: Rc<[Schema]>,
+    /// Why its state cannot be brought back.
+    pub(super) loss: Option<String>,
     pub(super) keys: RedisDump,
     pub(super) files: FileSnapshot,
     /// The bytes that it does not share with the checkpoint before.
@@ -30,6 +44,12 @@ pub(crate) struct Checkpoints {
     pub(super) present: Checkpoint,
     /// The one that is the seed, after the recording.
     pub(super) current: Option<CheckpointId>,
+    /// Every row of each store in the latest state, unless there are too many. A comparison with them
+    /// shows what has bypassed the undo log.
+    pub(super) contents: Option<Rc<Vec<RowDelta>>>,
+    pub(super) sequences: Vec<HighWaterMarks>,
+    /// Whether the schema has changed since the setup.
+    pub(super) has_migrated: bool,
 }
 
 impl Checkpoints {
@@ -62,6 +82,30 @@ impl Checkpoints {
     pub(crate) fn is_full(&self) -> bool {
         let kept: usize = self.kept.values().map(|checkpoint| checkpoint.size).sum();
         kept + self.present.rows.iter().map(RowDelta::size).sum::<usize>() > SIZE_MAX
+    }
+
+    /// Why a checkpoint cannot be restored.
+    pub(crate) fn loss(&self, id: CheckpointId) -> Option<String> {
+        let checkpoint = self.kept.get(&id)?;
+        let is_latest = Rc::ptr_eq(&checkpoint.schemas, &self.present.schemas);
+        let mut schemas =
+            checkpoint.schemas.iter().chain(&*self.present.schemas).filter(|_| !is_latest);
+        let dump_error = schemas.find_map(Schema::dump_error);
+        checkpoint
+            .loss
+            .clone()
+            .or_else(|| Some(format!("a later migration cannot be undone: {}", dump_error?)))
+    }
+
+    /// The tables of every schema, the latest first.
+    pub(crate) fn tables(&self) -> Vec<Arc<Table>> {
+        let schemas = self.kept.values().rev().flat_map(|checkpoint| &*checkpoint.schemas);
+        let mut names = BTreeSet::new();
+        schemas
+            .flat_map(Schema::tables)
+            .filter(|table| names.insert(&table.name))
+            .cloned()
+            .collect()
     }
 
     /// The changes to one store that lead from one checkpoint to another.

@@ -107,7 +107,7 @@ impl<'a> Context<'a> {
         let reason = reason.into();
         if self.project.recording.is_some() {
             return inconclusive(format!(
-                "a recording cannot restore the database, because {reason}. Let the setup create every table, or check this operation without --record"
+                "a recording cannot restore the database, because {reason}. Check this operation without --record"
             ));
         }
         self.copy_reason.replace(Some(reason.clone()));

@@ -17,12 +17,13 @@ mod validation;
 mod workspace;
 
 use std::{
+    collections::VecDeque,
     fs, io, mem,
     path::{Path, PathBuf},
+    time::SystemTime,
 };
 
 use self::{folder::Folder, in_place::InPlaceFolder, tree::Listing, workspace::Workspace};
-
 use crate::{
     app::testbed::isolation,
     engine::inconclusive::{Fallible, Inconclusive, inconclusive},
@@ -40,6 +41,7 @@ pub(crate) struct Files {
     /// After a failure, no further run may begin.
     failure: Option<String>,
     has_unexplained_mounts: bool,
+    recorded_since: Option<SystemTime>,
 }
 
 impl Files {
@@ -65,6 +67,36 @@ impl Files {
             files.has_unexplained_mounts = isolation::is_active();
         }
         Ok(files)
+    }
+
+    pub(super) fn begin_recording(&mut self) {
+        self.recorded_since = Some(SystemTime::now());
+    }
+
+    /// Whether a file has been added to the project, or removed, outside these folders since the recording
+    /// began. It looks at the folders that are nearest to the project's root.
+    pub(crate) fn has_unnamed_changes(&self) -> bool {
+        const FOLDERS_MAX: usize = 5_000;
+        let mut waiting = VecDeque::from([PathBuf::from(".")]);
+        for _ in 0..FOLDERS_MAX {
+            let Some(folder) = waiting.pop_front() else { break };
+            if folder.ends_with("__pycache__")
+                || self.folders.iter().any(|(name, _)| folder.ends_with(name))
+            {
+                continue;
+            }
+            if folder.metadata().and_then(|metadata| metadata.modified()).ok() > self.recorded_since
+            {
+                return true;
+            }
+            let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+            waiting.extend(
+                entries
+                    .filter(|entry| entry.file_type().is_ok_and(|kind| kind.is_dir()))
+                    .map(|entry| entry.path()),
+            );
+        }
+        false
     }
 
     pub(super) fn snapshot(&mut self) -> Fallible<FileSnapshot> {

@@ -26,7 +26,7 @@ use crate::{
             table::Change,
         },
         project::prerequisites,
-        proxy::{self, Protocol, gate::Gate},
+        proxy::{self, Protocol, direct_access::Bypass, gate::Gate},
         testbed::{
             app_startup,
             checkpoints::Checkpoints,
@@ -290,15 +290,29 @@ impl<'a> Testbed<'a> {
         self.start_processes().await?;
         // An application may migrate when it starts.
         self.describe().await?;
-        if self.has_undo_log && self.stores.iter().all(|store| store.tables.is_empty()) {
+        // The client of a recording may migrate too.
+        let project = self.commands.project;
+        if self.has_undo_log
+            && project.recording.is_none()
+            && self.stores.iter().all(|store| store.tables.is_empty())
+        {
             return self.context.require_copy("the setup created no table");
         }
+        // The statements of `prepare` are no steps, so its call of such a routine would go unnoticed.
+        let has_prepare = project.recording.is_none()
+            && project.operations().iter().any(|operation| operation.prepare.is_some());
+        let has_unlogged_routine = self
+            .gate()
+            .borrow()
+            .catalog
+            .as_ref()
+            .is_some_and(|catalog| !catalog.unlogged.is_empty());
+        if self.has_undo_log && has_prepare && has_unlogged_routine {
+            return self.context.require_copy(
+                "`prepare` may call a stored routine that writes what triggers cannot log",
+            );
+        }
         for store in &mut self.stores {
-            if self.has_undo_log && store.defeats_undo_log().await? {
-                return self
-                    .context
-                    .require_copy("a stored routine writes what triggers cannot log");
-            }
             match store.track(self.has_undo_log).await {
                 Err(Inconclusive(reason)) if self.has_undo_log => {
                     return self.context.require_copy(format!(
@@ -315,7 +329,7 @@ impl<'a> Testbed<'a> {
         }
     }
 
-    async fn describe(&mut self) -> Fallible<()> {
+    pub(super) async fn describe(&mut self) -> Fallible<()> {
         let mut catalog = Catalog { is_mutable: !self.has_undo_log, ..Catalog::default() };
         for store in &mut self.stores {
             store.describe(&mut catalog).await?;
@@ -425,6 +439,9 @@ impl<'a> Testbed<'a> {
             for store in &mut self.stores {
                 store.restore(is_ignored).await?;
             }
+            if self.take_bypass() >= Bypass::Rows {
+                self.raise_sequences().await?;
+            }
             self.start_processes().await?;
         } else if is_used {
             self.restart_server().await?;
@@ -434,6 +451,18 @@ impl<'a> Testbed<'a> {
             store.advance_sequences(targets).await?;
         }
         self.gate().begin_run();
+        Ok(())
+    }
+
+    pub(super) fn take_bypass(&self) -> Bypass {
+        self.gate().update_direct(|direct| mem::take(&mut direct.bypass))
+    }
+
+    /// Undoes every restart of a sequence since the recording began.
+    pub(super) async fn raise_sequences(&mut self) -> Fallible<()> {
+        for (store, marks) in self.stores.iter_mut().zip(&mut self.checkpoints.sequences) {
+            store.raise_sequences(marks).await?;
+        }
         Ok(())
     }
 

@@ -20,6 +20,9 @@ pub(crate) struct Catalog {
     /// The stored routines that send notifications, and the tables whose triggers do.
     #[serde(default)]
     pub notifying: BTreeSet<String>,
+    /// The stored routines that do what the undo log would miss, and the tables whose writes call one.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub unlogged: BTreeSet<String>,
     /// The tables with a trigger, a rule, or a constraint or default that calls a stored routine.
     pub triggered: BTreeSet<String>,
     /// The deferrable triggers of each table, quoted for SQL.
@@ -37,6 +40,23 @@ pub(crate) struct Catalog {
 }
 
 impl Catalog {
+    /// Adds whatever reaches an unlogged routine. Each definition is a name, and the text that it runs.
+    pub(crate) fn add_unlogged_callers(&mut self, definitions: &[[String; 2]]) {
+        loop {
+            let known = self.unlogged.len();
+            for [name, text] in definitions {
+                let mut words =
+                    text.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+                if words.any(|word| self.unlogged.contains(&word.to_lowercase())) {
+                    self.unlogged.insert(name.to_lowercase());
+                }
+            }
+            if self.unlogged.len() == known {
+                return;
+            }
+        }
+    }
+
     /// Adds a row of a database's catalog query.
     pub(crate) fn add(&mut self, property: &str, name: &str, other: &str) {
         let name = name.to_lowercase();

@@ -11,7 +11,7 @@ use crate::{
         footprint::Footprint,
         sql_facts::{
             Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
-            interior, releases_all_locks, target,
+            interior, keyword, releases_all_locks, target,
         },
         sql_tokenizer::{Clauses, Sql, Word, map_quoted},
     },
@@ -207,6 +207,8 @@ impl Statement {
             defeats_undo_log: parts.iter().any(|it| defeats_undo_log(it, dialect, catalog)),
             ..Self::default()
         };
+        statement.facts.resets |= parts.iter().any(|words| keyword(words, 0) == "do")
+            && parsed.iter().any(|sql| sql.mentions("truncate "));
         let mut effective = parts.iter().zip(kinds()).filter(|(_, kind)| *kind >= Kind::Read);
         let mut held = parts.iter().zip(kinds()).filter(|(_, kind)| *kind != Kind::Incidental);
         statement.is_pool_reset =

@@ -127,6 +127,10 @@ pub(crate) struct SqlFacts {
     pub notifies: bool,
     /// Whether it moves a sequence, with `setval`.
     pub sets_sequence: bool,
+    /// Whether it truncates a table, or restarts a sequence.
+    pub resets: bool,
+    /// Whether it is a `DELETE` of every row.
+    pub deletes_all: bool,
 
     /// Whether it asks MySQL how many rows the previous statement changed.
     pub reads_row_count: bool,
@@ -184,6 +188,8 @@ impl SqlFacts {
             if_locked,
             notifies: begins(&["notify"]) || words().any(is_notify_function),
             sets_sequence: words().any(|word| word.is_call && word.name == "setval"),
+            resets: begins(&["truncate"]) || begins(&["alter"]) && has("restart"),
+            deletes_all: begins(&["delete"]) && !has_any(&["where", "limit", "join"]),
 
             reads_row_count: has("row_count"),
             is_rollback: begins(&["rollback", "abort"]),
@@ -295,7 +301,14 @@ pub(super) fn interior(
 
 pub(super) fn defeats_undo_log(words: &[Word], dialect: Dialect, catalog: &Catalog) -> bool {
     let verb = keyword(words, 0);
+    let is_unlogged = |word: &Word| {
+        catalog.unlogged.contains(&word.name)
+            && (word.is_call
+                || verb == "call"
+                || write_verb(words).is_some() && !catalog.routines.contains(&word.name))
+    };
     match dialect {
+        _ if words.iter().any(is_unlogged) => true,
         // A table that is rebuilt loses its triggers.
         _ if ["alter", "drop", "rename"].contains(&verb) => names_any(words, &catalog.tables),
         // `LOCK TABLES` would also lock the log, or forbid the triggers to write it.

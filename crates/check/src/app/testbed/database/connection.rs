@@ -30,6 +30,7 @@ const BYTES_MAX: usize = 128 << 20;
 pub(super) enum Connection {
     Postgres(Box<PgConnection>),
     Mysql(Box<MySqlConnection>),
+    Closed,
 }
 
 impl Connection {
@@ -61,25 +62,42 @@ impl Connection {
 
     /// Runs one or more statements.
     pub(super) async fn query(&mut self, sql: &str) -> Fallible<Vec<Row>> {
+        let mut rows = Vec::new();
+        let mut size = 0;
+        self.scan(sql, |row| {
+            size += row.iter().flatten().map(String::len).sum::<usize>();
+            rows.push(row);
+            rows.len() < ROWS_MAX && size <= BYTES_MAX
+        })
+        .await?;
+        if size > BYTES_MAX {
+            return inconclusive(
+                "there are more than 128 MiB of rows to compare. Use a smaller seed or operation",
+            );
+        }
+        Ok(rows)
+    }
+
+    /// Passes each row to `visit`, until that returns false.
+    pub(super) async fn scan(
+        &mut self,
+        sql: &str,
+        mut visit: impl FnMut(Row) -> bool,
+    ) -> Fallible<()> {
         let sql = sqlx::raw_sql(AssertSqlSafe(sql.to_owned()));
         let rows = match self {
             Self::Postgres(connection) => {
                 connection.fetch(sql).map(|it| postgres_row(&it?)).boxed()
             }
             Self::Mysql(connection) => connection.fetch(sql).map(|it| mysql_row(&it?)).boxed(),
+            Self::Closed => return inconclusive("the database was dropped"),
         };
-        let mut size = 0;
-        let rows = rows.take(ROWS_MAX).try_take_while(|row| {
-            size += row.iter().flatten().map(String::len).sum::<usize>();
-            future::ok(size <= BYTES_MAX)
-        });
-        match time::timeout(waits::DATABASE_QUERY, rows.try_collect()).await {
+        match time::timeout(waits::DATABASE_QUERY, rows.try_all(|row| future::ready(visit(row))))
+            .await
+        {
             // The message may quote a value.
             Ok(Err(sqlx::Error::Database(error))) => inconclusive(shorten(error.message(), 500)),
-            Ok(_) if size > BYTES_MAX => inconclusive(
-                "there are more than 128 MiB of rows to compare. Use a smaller seed or operation",
-            ),
-            Ok(rows) => Ok(rows?),
+            Ok(scanned) => Ok(scanned.map(drop)?),
             Err(_) => inconclusive(format!(
                 "the database did not answer in {}",
                 seconds(waits::missed(waits::DATABASE_QUERY))

@@ -16,7 +16,7 @@ use crate::{
 pub(super) const BATCH: usize = 500;
 
 /// A request with this many bytes gets no further statement.
-const REQUEST_MAX: usize = 4 << 20;
+pub(super) const REQUEST_MAX: usize = 4 << 20;
 
 /// The queries of a database's catalog.
 pub(super) struct Queries {
@@ -29,17 +29,30 @@ pub(super) struct Queries {
     pub schema: &'static str,
     /// The rows that are in no table, each with a name and its content.
     pub large_objects: Option<&'static str>,
-    /// Returns a row if a stored routine does what the undo log would miss.
-    pub defeats_undo_log: &'static str,
+    /// The stored routines that do what the undo log would miss.
+    pub unlogged_routines: &'static str,
+    /// Each routine with its body, and each table with what a write to it runs or changes.
+    pub callers: &'static str,
     /// Each sequence, and its position.
     pub sequences: &'static str,
-    /// The same for the sequences that inserting a row does not advance, whatever their step.
-    pub detached_sequences: Option<&'static str>,
+    /// Each sequence that has been used, whatever its step, with its position and its direction.
+    pub used_sequences: &'static str,
     /// The function that hashes a text to a number.
     pub checksum: &'static str,
+    /// Opens a transaction whose reads all see the same state.
+    pub begin_snapshot: &'static str,
     pub sessions: &'static str,
     /// The column that identifies an entry of the undo log.
     pub log_id: &'static str,
+}
+
+/// A part of a schema's dump.
+#[derive(Default)]
+pub(super) struct Definition {
+    /// In MySQL, its database if that is not the main one, and its SQL mode.
+    pub database: Option<String>,
+    pub sql_mode: String,
+    pub sql: String,
 }
 
 /// A row's *image* is a text that is the same in every session.
@@ -57,6 +70,36 @@ pub(super) trait Database {
 
     /// Creates the undo log, in which the index of a table is its number.
     async fn start_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()>;
+
+    /// Removes what a migration has left of the undo log.
+    async fn stop_log(&mut self) -> Fallible<()>;
+
+    /// Lets another session drop the database, until [`Self::reconnect`].
+    fn release(&mut self);
+
+    /// Creates the database if it was dropped.
+    async fn reconnect(&mut self) -> Fallible<()>;
+
+    async fn dump_schema(&mut self) -> Fallible<Vec<Definition>>;
+
+    /// Replaces every object with those of a dump, perhaps of another testbed.
+    async fn load_schema(&mut self, dump: &[Definition]) -> Fallible<()>;
+
+    /// The requests that insert or delete many rows, without the application's triggers.
+    fn write_rows(
+        &self,
+        relation: usize,
+        table: &Table,
+        images: &[&str],
+        is_insert: bool,
+    ) -> Vec<String>;
+
+    /// Notes that the present rows of these tables are the seed, after a change of many.
+    async fn reload_seed(
+        &mut self,
+        tables: &[Arc<Table>],
+        relations: &BTreeSet<usize>,
+    ) -> Fallible<()>;
 
     /// Logs the changes that fire no trigger.
     async fn complete_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()>;

@@ -14,7 +14,7 @@ use crate::{
         project::server_url::ServerUrl,
         proxy::database_guard::{DatabaseGuard, Inventory},
         testbed::{
-            database::{connection::Connection, mysql, postgres},
+            database::{connection::Connection, mysql, mysql_dump, postgres},
             isolation,
         },
     },
@@ -157,7 +157,7 @@ impl ExternalServer {
             // One of the check's databases may have a foreign key into another.
             Dialect::Mysql => format!(
                 "SET lock_wait_timeout = 20, foreign_key_checks = 0; DROP DATABASE IF EXISTS {}",
-                mysql::identifier(name)
+                mysql_dump::identifier(name)
             ),
         };
         let dropped = async { self.open().await?.query(&sql).await };

@@ -19,7 +19,8 @@ use crate::{
         },
         testbed::database::{
             connection::Connection,
-            driver::{Database, Queries, transaction},
+            driver::{BATCH, Database, Definition, Queries, transaction},
+            mysql_dump::{self, identifier},
             sequences::Positions,
             undo_rows::{LogEntry, insert_lists, key_condition},
         },
@@ -100,7 +101,8 @@ const QUERIES: Queries = Queries {
     ),
     schema: concat!(
         "SELECT CONCAT('column ', table_schema, '.', table_name, '.', column_name),
-           CONCAT(column_type, IF(is_nullable = 'NO', ' NOT NULL', ''))
+           CONCAT(column_type, IF(is_nullable = 'NO', ' NOT NULL', ''),
+                  IFNULL(CONCAT(' DEFAULT ', NULLIF(column_default, 'NULL')), ''))
          FROM information_schema.columns WHERE table_schema",
         in_scope!(),
         "; SELECT CONCAT('index ', table_schema, '.', table_name, '.', index_name, '.', seq_in_index),
@@ -110,6 +112,10 @@ const QUERIES: Queries = Queries {
         "; SELECT CONCAT('trigger ', trigger_schema, '.', trigger_name), event_object_table
         FROM information_schema.triggers WHERE trigger_schema",
         in_scope!(),
+        "; SELECT CONCAT('constraint ', table_schema, '.', table_name, '.', constraint_name), constraint_type
+         FROM information_schema.table_constraints
+         WHERE constraint_type IN ('FOREIGN KEY', 'CHECK') AND table_schema",
+        in_scope!(),
         "; SELECT CONCAT('view ', table_schema, '.', table_name), view_definition
          FROM information_schema.views WHERE table_schema",
         in_scope!(),
@@ -118,8 +124,8 @@ const QUERIES: Queries = Queries {
         in_scope!()
     ),
     large_objects: None,
-    defeats_undo_log: concat!(
-        "SELECT 1 FROM information_schema.routines
+    unlogged_routines: concat!(
+        "SELECT routine_name FROM information_schema.routines
          WHERE LOWER(routine_definition) LIKE '%truncate %' AND routine_schema",
         in_scope!()
     ),
@@ -129,8 +135,19 @@ const QUERIES: Queries = Queries {
         ", IFNULL(auto_increment, 1) FROM information_schema.tables WHERE table_schema",
         in_scope!()
     ),
-    detached_sequences: None,
+    used_sequences: concat!(
+        "SELECT ",
+        quoted_table!(),
+        ", auto_increment, 1 FROM information_schema.tables WHERE auto_increment > 1 AND table_schema",
+        in_scope!()
+    ),
+    // A trigger cannot truncate.
+    callers: concat!(
+        "SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema",
+        in_scope!()
+    ),
     checksum: "CRC32",
+    begin_snapshot: "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; BEGIN",
     sessions: "SELECT id FROM information_schema.processlist",
     log_id: "id",
 };
@@ -155,6 +172,9 @@ const TRIGGERS: &str = "SELECT event_object_schema, event_object_table, trigger_
 const CASCADE_MARK: i32 = -1;
 /// In the log, marks an update that may not have happened. Its `delta` is the table's number.
 const DOUBT_MARK: i32 = -2;
+
+/// The error `ER_BAD_FIELD_ERROR`.
+const UNKNOWN_COLUMN: u16 = 1054;
 
 const NUMBER_TYPES: [&str; 9] =
     ["tinyint", "smallint", "mediumint", "int", "bigint", "decimal", "float", "double", "year"];
@@ -199,6 +219,105 @@ impl Database for Mysql {
 
     async fn start_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()> {
         self.schema = track(&mut self.connection, &self.name, tables).await?;
+        self.reload_seed(tables, &self.schema.copied.clone()).await?;
+        self.connection.query(&format!("DELETE FROM {}", self.log())).await.map(drop)
+    }
+
+    async fn stop_log(&mut self) -> Fallible<()> {
+        let triggers = self.scoped(concat!(
+            "SELECT trigger_schema, trigger_name FROM information_schema.triggers
+             WHERE trigger_name LIKE 'locklab_undo%' AND trigger_schema",
+            in_scope!()
+        ));
+        for names in self.connection.texts::<2>(&triggers).await? {
+            let name = names.map(|name| identifier(&name)).join(".");
+            self.connection.query(&format!("DROP TRIGGER {name}")).await?;
+        }
+        self.connection
+            .query(&format!("DROP DATABASE IF EXISTS {}_undo", self.name))
+            .await
+            .map(drop)
+    }
+
+    /// An idle connection does not keep MySQL from dropping its database.
+    fn release(&mut self) {}
+
+    async fn reconnect(&mut self) -> Fallible<()> {
+        let enter = format!("USE {}", self.name);
+        if self.connection.query(&enter).await.is_err() {
+            self.connection.query(&format!("CREATE DATABASE {}; {enter}", self.name)).await?;
+        }
+        Ok(())
+    }
+
+    async fn dump_schema(&mut self) -> Fallible<Vec<Definition>> {
+        let scope = self.scoped(in_scope!());
+        let dump = mysql_dump::dump(&mut self.connection, &self.name, &scope).await;
+        self.reconnect().await.and(dump)
+    }
+
+    async fn load_schema(&mut self, dump: &[Definition]) -> Fallible<()> {
+        let scope = self.scoped(in_scope!());
+        let loaded = mysql_dump::load(&mut self.connection, &self.name, &scope, dump).await;
+        self.connection.query(SQL_MODE).await?;
+        self.reconnect().await.and(loaded)
+    }
+
+    fn write_rows(
+        &self,
+        relation: usize,
+        table: &Table,
+        images: &[&str],
+        is_insert: bool,
+    ) -> Vec<String> {
+        let name = &table.quoted;
+        let is_listed =
+            |column: &Column| if is_insert { !column.is_generated } else { column.is_key };
+        let columns = table.columns.iter().filter(|column| is_listed(column));
+        let columns = Vec::from_iter(columns.map(|column| identifier(&column.name))).join(",");
+        let tuple = |image: &&str| {
+            let values = table
+                .columns
+                .iter()
+                .zip(parse_image(table, image))
+                .filter(|(column, _)| is_listed(column));
+            format!(
+                "({})",
+                Vec::from_iter(values.map(|(column, value)| literal(column, &value))).join(",")
+            )
+        };
+        let lists =
+            images.chunks(BATCH).map(|images| Vec::from_iter(images.iter().map(tuple)).join(","));
+        let statements: Vec<String> = if is_insert {
+            lists.map(|rows| format!("INSERT INTO {name} ({columns}) VALUES {rows}")).collect()
+        } else if columns.is_empty() {
+            let own = image(table, name);
+            images
+                .iter()
+                .map(|image| format!("DELETE FROM {name} WHERE {own} = '{image}' LIMIT 1"))
+                .collect()
+        } else {
+            lists.map(|keys| format!("DELETE FROM {name} WHERE ({columns}) IN ({keys})")).collect()
+        };
+        let (before, after) = self.schema.suspend(&BTreeSet::from([relation]));
+        [before, transaction(&statements), after].concat()
+    }
+
+    async fn reload_seed(
+        &mut self,
+        tables: &[Arc<Table>],
+        relations: &BTreeSet<usize>,
+    ) -> Fallible<()> {
+        let seed = format!("{}_undo.seed", self.name);
+        for index in relations & &self.schema.copied {
+            let table = &tables[index];
+            let rows = format!("SELECT {index}, {} FROM {} t", image(table, "t"), table.quoted);
+            self.connection
+                .query(&format!(
+                    "DELETE FROM {seed} WHERE relation = {index}; INSERT INTO {seed} {rows}"
+                ))
+                .await?;
+        }
         Ok(())
     }
 
@@ -225,9 +344,7 @@ impl Database for Mysql {
             "INSERT INTO {undo}.changes VALUES (UUID(), {relation}, {}, '{image}')",
             -count
         )];
-        if self.schema.children.contains(&relation)
-            || self.schema.not_transactional.contains(&relation)
-        {
+        if self.schema.copied.contains(&relation) {
             let statement = match count {
                 1.. => format!("INSERT INTO {undo}.seed VALUES ({relation}, '{image}')"),
                 _ => format!(
@@ -286,6 +403,8 @@ struct Schema {
     children: BTreeSet<usize>,
     /// A rollback does not undo changes to these tables, but it removes their log entries.
     not_transactional: BTreeSet<usize>,
+    /// The tables whose seed has a copy, to which they can be compared.
+    copied: BTreeSet<usize>,
     triggers: Vec<Trigger>,
 }
 
@@ -340,14 +459,8 @@ async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -
             connection.query(&sql).await?;
         }
     }
-    let scanned =
+    schema.copied =
         &(&schema.children | &schema.not_transactional) | &self_updating.into_keys().collect();
-    for index in scanned {
-        let table = &tables[index];
-        let rows = format!("SELECT {index}, {} FROM {} t", image(table, "t"), table.quoted);
-        connection.query(&format!("INSERT INTO {undo}.seed {rows}")).await?;
-    }
-    connection.query(&format!("DELETE FROM {undo}.changes")).await?;
     Ok(schema)
 }
 
@@ -396,10 +509,11 @@ fn log_triggers(
         ("update", log("OLD", -1) + &log("NEW", 1) + &mark(&changed) + &doubt),
         ("delete", log("OLD", -1) + &mark("TRUE")),
     ];
+    // A migration may drop or rename a column, and must still be able to write its table.
     bodies.map(|(event, body)| {
         format!(
             "CREATE TRIGGER {database}`.locklab_undo_{event}_{index} AFTER {event} ON {} \
-             FOR EACH ROW BEGIN {body} END",
+             FOR EACH ROW BEGIN DECLARE CONTINUE HANDLER FOR {UNKNOWN_COLUMN} BEGIN END; {body} END",
             table.quoted
         )
     })
@@ -529,10 +643,6 @@ fn undo(LogEntry { change, image: row_image, .. }: &LogEntry) -> String {
 
 fn is_binary(column: &Column) -> bool {
     BINARY_TYPES.iter().any(|it| column.data_type.ends_with(it))
-}
-
-pub(super) fn identifier(name: &str) -> String {
-    format!("`{}`", name.replace('`', "``"))
 }
 
 fn literal(column: &Column, value: &Option<String>) -> String {

@@ -18,7 +18,8 @@ use crate::{
         },
         testbed::database::{
             connection::Connection,
-            driver::{Database, Queries, transaction},
+            driver::{Database, Definition, Queries, transaction},
+            pg_dump,
             sequences::Positions,
             undo_rows::{LogEntry, insert_lists, key_condition},
         },
@@ -149,7 +150,8 @@ const QUERIES: Queries = Queries {
            UNION ALL SELECT 'constraint ' || conrelid::regclass || '.' || conname,
              pg_get_constraintdef(oid), connamespace FROM pg_constraint
            UNION ALL SELECT 'trigger ' || tgrelid::regclass || '.' || tgname,
-                pg_get_triggerdef(t.oid), relnamespace
+                pg_get_triggerdef(t.oid) || CASE tgenabled WHEN 'O' THEN '' ELSE ' ' || tgenabled::text END,
+                relnamespace
               FROM pg_trigger t JOIN pg_class c ON c.oid = tgrelid WHERE NOT tgisinternal
             UNION ALL SELECT 'routine ' || oid::regprocedure, md5(prosrc), pronamespace FROM pg_proc
            UNION ALL SELECT 'value ' || t.oid::regtype || '.' || enumlabel, '', typnamespace
@@ -160,15 +162,26 @@ const QUERIES: Queries = Queries {
         "SELECT oid, left(encode(lo_get(oid, 0, 200), 'escape'), 200) || ' ' || md5(lo_get(oid))
          FROM pg_largeobject_metadata",
     ),
-    defeats_undo_log: concat!(
-        "SELECT FROM pg_proc WHERE oid >= 16384
-         AND prosrc ~* 'refresh\\s+materialized|\\mlo_(put|from_bytea|creat)' AND ", is_own_schema!("pronamespace")
+    unlogged_routines: concat!(
+        "SELECT proname FROM pg_proc WHERE oid >= 16384
+         AND prosrc ~* 'refresh\\s+materialized|\\mlo_(put|from_bytea|creat)|restart\\s+identity'
+         AND ", is_own_schema!("pronamespace")
     ),
+    callers: "SELECT proname, pg_get_functiondef(oid) FROM pg_proc WHERE oid >= 16384 AND prokind <> 'a'
+        UNION ALL SELECT relname, text FROM (
+          SELECT tgrelid, tgfoid::regproc::text FROM pg_trigger WHERE NOT tgisinternal
+          UNION ALL SELECT adrelid, pg_get_expr(adbin, adrelid) FROM pg_attrdef
+          UNION ALL SELECT ev_class, pg_get_ruledef(oid) FROM pg_rewrite WHERE oid >= 16384
+          UNION ALL SELECT inhparent, inhrelid::regclass::text FROM pg_inherits
+          UNION ALL SELECT confrelid, conrelid::regclass::text FROM pg_constraint
+          WHERE (confdeltype::text || confupdtype::text) ~ '[cnd]'
+        ) AS callers (relation, text) JOIN pg_class ON oid = relation",
     sequences: "SELECT format('%I.%I', schemaname, sequencename), coalesce(last_value, start_value - 1)
         FROM pg_sequences WHERE increment_by = 1 AND max_value >= 2147483647",
-    detached_sequences: Some("SELECT format('%I.%I', schemaname, sequencename), last_value
-        FROM pg_sequences WHERE last_value IS NOT NULL"),
+    used_sequences: "SELECT format('%I.%I', schemaname, sequencename), last_value, sign(increment_by)
+        FROM pg_sequences WHERE last_value IS NOT NULL",
     checksum: "hashtext",
+    begin_snapshot: "BEGIN ISOLATION LEVEL REPEATABLE READ",
     sessions: "SELECT pid FROM pg_stat_activity",
     log_id: "ctid",
 };
@@ -195,8 +208,20 @@ BEGIN
   RETURN NULL;
 END $$";
 
+/// Leaves the database as `CREATE DATABASE` made it, but keeps its settings.
+const DROP_SCHEMAS: &str = "
+DO $$ DECLARE schema name; BEGIN
+  FOR schema IN SELECT nspname FROM pg_namespace WHERE nspname !~ '^(pg_|information_schema$)' LOOP
+    EXECUTE format('DROP SCHEMA IF EXISTS %I CASCADE', schema);
+  END LOOP;
+END $$;
+CREATE SCHEMA public;
+GRANT ALL ON SCHEMA public TO PUBLIC";
+
 pub(super) struct Postgres {
     connection: Connection,
+    login: Login,
+    address: SocketAddr,
     /// The images of each small table's rows, in the order in which a scan returns them.
     ordered_seed: BTreeMap<usize, Vec<String>>,
     /// About how many bytes each of those tables has, with its dead rows.
@@ -230,9 +255,21 @@ pub(super) async fn open(login: &Login, address: SocketAddr) -> Fallible<Vec<(St
         }
         connections[0].1.query(DEMOTE).await?;
     }
-    let database =
-        |connection| Postgres { connection, ordered_seed: BTreeMap::new(), sizes: BTreeMap::new() };
-    Ok(connections.into_iter().map(|(prefix, it)| (prefix, database(it))).collect())
+    let database = |(prefix, connection): (String, Connection)| {
+        let database = prefix.strip_suffix('.').unwrap_or(&login.database).to_owned();
+        let login = Login { database, ..login.clone() };
+        (
+            prefix,
+            Postgres {
+                connection,
+                login,
+                address,
+                ordered_seed: BTreeMap::new(),
+                sizes: BTreeMap::new(),
+            },
+        )
+    };
+    Ok(connections.into_iter().map(database).collect())
 }
 
 #[async_trait(?Send)]
@@ -275,6 +312,75 @@ impl Database for Postgres {
             }
         }
         Ok(())
+    }
+
+    async fn stop_log(&mut self) -> Fallible<()> {
+        self.ordered_seed.clear();
+        self.sizes.clear();
+        self.connection.query("DROP SCHEMA IF EXISTS locklab_undo CASCADE").await.map(drop)
+    }
+
+    fn release(&mut self) {
+        self.connection = Connection::Closed;
+    }
+
+    async fn reconnect(&mut self) -> Fallible<()> {
+        if self.connection.query("SELECT").await.is_ok() {
+            return Ok(());
+        }
+        let name = &self.login.database;
+        let [own, other] =
+            [name, "postgres"].map(|name| self.login.url("postgres", self.address, name));
+        self.connection = match Connection::open(&own, Dialect::Postgres).await {
+            Ok(connection) => connection,
+            Err(_) => {
+                let create = format!("CREATE DATABASE {}", identifier(name));
+                Connection::open(&other, Dialect::Postgres).await?.query(&create).await?;
+                Connection::open(&own, Dialect::Postgres).await?
+            }
+        };
+        self.connection.query(SESSION).await.map(drop)
+    }
+
+    async fn dump_schema(&mut self) -> Fallible<Vec<Definition>> {
+        Ok(vec![Definition {
+            sql: pg_dump::schema(&self.login, self.address).await?,
+            ..Definition::default()
+        }])
+    }
+
+    async fn load_schema(&mut self, dump: &[Definition]) -> Fallible<()> {
+        for Definition { sql, .. } in dump {
+            self.connection.query(&format!("{DROP_SCHEMAS};\n{sql}\nRESET ALL; {SESSION}")).await?;
+        }
+        Ok(())
+    }
+
+    fn write_rows(&self, _: usize, table: &Table, images: &[&str], is_insert: bool) -> Vec<String> {
+        if is_insert {
+            return vec![insert(table, images)];
+        }
+        let name = &table.quoted;
+        // A table without a key may have more copies of a row than are to be deleted.
+        vec![format!(
+            "DELETE FROM ONLY {name} WHERE ctid = ANY (ARRAY(SELECT place FROM ( \
+               SELECT t.ctid, gone.copies, row_number() OVER (PARTITION BY gone.image) FROM ONLY {name} t \
+               JOIN (SELECT image, count(*) AS copies FROM unnest({}) image GROUP BY 1) gone \
+               ON ROW(t.*)::text = gone.image) found (place, copies, copy) WHERE copy <= copies))",
+            array(images)
+        )]
+    }
+
+    /// Dead rows would slow every later scan of these tables, and of the log.
+    async fn reload_seed(
+        &mut self,
+        tables: &[Arc<Table>],
+        relations: &BTreeSet<usize>,
+    ) -> Fallible<()> {
+        self.ordered_seed.retain(|relation, _| !relations.contains(relation));
+        let names = relations.iter().map(|relation| tables[*relation].quoted.clone());
+        let names = Vec::from_iter(names.chain([self.log()])).join(", ");
+        self.connection.query(&format!("VACUUM (SKIP_LOCKED) {names}")).await.map(drop)
     }
 
     async fn complete_log(&mut self, _: &[Arc<Table>]) -> Fallible<()> {
@@ -443,13 +549,21 @@ fn undo(LogEntry { change, image, .. }: &LogEntry) -> String {
 
 /// The statements that replace the rows of a table.
 fn rewrite(table: &Table, images: &[String]) -> String {
+    format!("DELETE FROM ONLY {}; {}", table.quoted, insert(table, images))
+}
+
+fn insert(table: &Table, images: &[impl AsRef<str>]) -> String {
     let name = &table.quoted;
     let (columns, _) = insert_lists(table, &vec![None; table.columns.len()], identifier, literal);
-    let rows = images.iter().map(|it| quote(it)).collect::<Vec<_>>().join(",");
     format!(
-        "DELETE FROM ONLY {name}; INSERT INTO {name} ({columns}) OVERRIDING SYSTEM VALUE \
-         SELECT {columns} FROM unnest(ARRAY[{rows}]::{name}[])"
+        "INSERT INTO {name} ({columns}) OVERRIDING SYSTEM VALUE \
+         SELECT {columns} FROM unnest({}::{name}[])",
+        array(images)
     )
+}
+
+fn array(texts: &[impl AsRef<str>]) -> String {
+    format!("ARRAY[{}]", Vec::from_iter(texts.iter().map(|text| quote(text.as_ref()))).join(","))
 }
 
 pub(super) fn identifier(name: &str) -> String {

@@ -6,7 +6,10 @@ use locklab_embedded as embedded;
 use locklab_embedded::{Embedded, snapshot};
 
 use super::{connection::Connection, mysql, postgres};
-use crate::{app::model::statement::dialect::Dialect, engine::inconclusive::Fallible};
+use crate::{
+    app::{model::statement::dialect::Dialect, testbed::database::mysql_dump},
+    engine::inconclusive::Fallible,
+};
 
 /// In a snapshot, the statements that repeat the setup's `SET GLOBAL`.
 const SETTINGS_FILE: &str = "settings.json";
@@ -34,9 +37,10 @@ impl Server {
                 embedded::postgres::start_with_superuser(&postgres::SETTINGS).await?,
                 postgres::identifier,
             ),
-            Dialect::Mysql => {
-                (embedded::mysql::start_with_superuser(&mysql::SETTINGS).await?, mysql::identifier)
-            }
+            Dialect::Mysql => (
+                embedded::mysql::start_with_superuser(&mysql::SETTINGS).await?,
+                mysql_dump::identifier,
+            ),
         };
         // A login takes as long as a short run.
         if dialect == Dialect::Postgres && others.is_empty() {

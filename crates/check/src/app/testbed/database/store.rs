@@ -30,8 +30,6 @@ use crate::{
 
 /// A background job may write while the seed is restored.
 const RESTORES_MAX: usize = 3;
-/// The bytes of the rows that one recorded request may write.
-const RECORDED_MAX: usize = 96 << 20;
 /// The bytes of all rows that are kept without the undo log.
 const CONTENTS_MAX: usize = 128 << 20;
 
@@ -42,12 +40,12 @@ pub(crate) struct Store {
     pub tables: Vec<Arc<Table>>,
     /// Begins the names of the tables of any database but the main one.
     prefix: String,
-    database: Box<dyn Database>,
-    schema: Vec<[String; 2]>,
+    pub(super) database: Box<dyn Database>,
+    pub(super) schema: Vec<[String; 2]>,
     /// The seed, if there is no undo log.
     contents: Option<Contents>,
     /// The tables whose seed has changed since their rows were ordered.
-    shifted: BTreeSet<usize>,
+    pub(super) shifted: BTreeSet<usize>,
     /// The tables in which operations have both locked and inserted rows.
     pub gap_locked: BTreeSet<String>,
     sequences: Positions,
@@ -58,6 +56,10 @@ pub(crate) struct Store {
 /// Where the sequences of a database should continue.
 #[derive(Default)]
 pub(crate) struct SequenceTargets(Positions);
+
+/// The furthest that each sequence has been. Beyond that, its values are new in every checkpoint.
+#[derive(Clone, Default)]
+pub(crate) struct HighWaterMarks(Positions);
 
 impl Store {
     /// Connects to each database of a server, the main one first.
@@ -96,13 +98,12 @@ impl Store {
         for [property, name, other] in self.database.connection().texts(&sql).await? {
             catalog.add(&property, &name, &other);
         }
+        let routines = self.select(self.database.queries().unlogged_routines).await?;
+        if !routines.is_empty() {
+            catalog.unlogged.extend(routines.iter().map(|[name]| name.to_lowercase()));
+            catalog.add_unlogged_callers(&self.select(self.database.queries().callers).await?);
+        }
         Ok(())
-    }
-
-    /// Whether a stored routine does what the undo log would miss.
-    pub(crate) async fn defeats_undo_log(&mut self) -> Fallible<bool> {
-        let sql = &self.database.scoped(self.database.queries().defeats_undo_log);
-        Ok(!self.database.connection().query(sql).await?.is_empty())
     }
 
     /// Makes the present rows the seed, after [`Self::describe`].
@@ -118,7 +119,16 @@ impl Store {
         Ok(())
     }
 
-    async fn list_tables(&mut self) -> Fallible<Vec<Arc<Table>>> {
+    /// Runs one of the queries of the catalog.
+    pub(super) async fn select<const N: usize>(
+        &mut self,
+        query: &str,
+    ) -> Fallible<Vec<[String; N]>> {
+        let sql = self.database.scoped(query);
+        self.database.connection().texts(&sql).await
+    }
+
+    pub(super) async fn list_tables(&mut self) -> Fallible<Vec<Arc<Table>>> {
         let sql = &self.database.scoped(self.database.queries().columns);
         let mut tables: Vec<Table> = Vec::new();
         let columns = self.database.connection().texts(sql).await?;
@@ -152,19 +162,6 @@ impl Store {
         let mut schema = self.database.connection().texts(sql).await?;
         schema.sort();
         Ok(schema)
-    }
-
-    /// Makes the present schema the one that no run may change.
-    pub(crate) async fn adopt_schema(&mut self) -> Fallible<()> {
-        self.schema = self.read_schema().await?;
-        Ok(())
-    }
-
-    /// The tables that were created after the undo log, as words of a statement.
-    pub(crate) async fn unlogged_tables(&mut self) -> Fallible<Vec<String>> {
-        let mut tables = self.list_tables().await?;
-        tables.retain(|table| self.tables.iter().all(|logged| logged.quoted != table.quoted));
-        Ok(tables.iter().map(|table| table::word(&table.name)).collect())
     }
 
     pub(crate) async fn has_changed_schema(&mut self) -> Fallible<bool> {
@@ -226,111 +223,8 @@ impl Store {
         Ok(changed.map(|((table, row), count)| Change { table, row, count }).collect())
     }
 
-    /// Fails unless the changed rows fit into memory. Returns whether there are any.
-    pub(crate) async fn has_changes(&mut self) -> Fallible<bool> {
-        self.database.complete_log(&self.tables).await?;
-        let sql = format!(
-            "SELECT coalesce(sum(octet_length(image) + 1), 0) FROM {}",
-            self.database.log()
-        );
-        let size = self
-            .database
-            .connection()
-            .texts(&sql)
-            .await?
-            .first()
-            .and_then(|[size]| size.parse().ok())
-            .unwrap_or(0_usize);
-        if size > RECORDED_MAX {
-            return inconclusive(format!(
-                "one request wrote more than {} MiB of rows, which a recording cannot restore. Record it with less data",
-                RECORDED_MAX >> 21
-            ));
-        }
-        Ok(size > 0)
-    }
-
-    /// Makes the present rows the seed, and returns how that has changed.
-    pub(crate) async fn adopt_changes(&mut self) -> Fallible<RowDelta> {
-        let mut delta = RowDelta::default();
-        if self.has_changes().await? {
-            for LogEntry { relation, change, image } in self.compact_log().await? {
-                delta.add_row(relation, image.into(), change.count);
-            }
-            self.shift_seed(&delta).await?;
-            self.compact_log().await?;
-        }
-        Ok(delta)
-    }
-
-    /// Makes the present rows and sequences of another store its seed.
-    pub(crate) async fn copy_from(&mut self, source: &mut Self) -> Fallible<()> {
-        let layout = |table: &Arc<Table>| (table.name.clone(), table.columns.clone());
-        if !self.tables.iter().map(layout).eq(source.tables.iter().map(layout)) {
-            return inconclusive("its tables differ");
-        }
-        self.adopt_changes().await?;
-        let mut delta = RowDelta::default();
-        for relation in 0..self.tables.len() {
-            if self.checksum(relation).await? != source.checksum(relation).await? {
-                delta.add(&source.read_rows(relation).await?, 1);
-                delta.add(&self.read_rows(relation).await?, -1);
-            }
-        }
-        self.shift_seed(&delta).await?;
-        self.advance(&self.tables.clone(), source.read_sequences().await?).await?;
-        let Some(query) = source.database.queries().detached_sequences else { return Ok(()) };
-        for [name, position] in source.database.connection().texts(query).await? {
-            if let Some(sql) =
-                self.database.advance_sequence(&self.tables, &name, position.parse()?)
-            {
-                self.execute(&sql).await?;
-            }
-        }
-        Ok(())
-    }
-
-    async fn checksum(&mut self, relation: usize) -> Fallible<Vec<Row>> {
-        let images = self.database.select_images(&self.tables[relation]);
-        let hash = self.database.queries().checksum;
-        let sql = format!(
-            "WITH locklab_rows (image) AS ({images}) SELECT count(*), sum({hash}(image)) FROM locklab_rows"
-        );
-        self.database.connection().query(&sql).await
-    }
-
-    async fn read_rows(&mut self, relation: usize) -> Fallible<RowDelta> {
-        let table = &self.tables[relation];
-        let sql = self.database.select_images(table);
-        let images = self.database.connection().texts(&sql).await?;
-        if images.len() == ROWS_MAX {
-            return inconclusive(format!("{} has too many rows to copy", table.name));
-        }
-        let mut rows = RowDelta::default();
-        images.into_iter().for_each(|[image]| rows.add_row(relation, image.into(), 1));
-        Ok(rows)
-    }
-
-    /// Changes the seed. The rows follow with the next restore.
-    pub(crate) async fn shift_seed(&mut self, delta: &RowDelta) -> Fallible<()> {
-        let mut statements = Vec::new();
-        for (relation, image, count) in delta.rows() {
-            self.shifted.insert(relation);
-            statements.extend(self.database.shift_seed(relation, image, count));
-        }
-        for sql in driver::transaction(&mem::take(&mut statements)) {
-            self.execute(&sql).await?;
-        }
-        Ok(())
-    }
-
-    /// Puts the restored rows of a shifted seed into the order that they have at every visit.
-    pub(crate) async fn order_rows(&mut self) -> Fallible<()> {
-        self.database.order_rows(&self.tables, &mem::take(&mut self.shifted)).await
-    }
-
     /// Deletes the log entries that cancel out, and returns the others.
-    async fn compact_log(&mut self) -> Fallible<Vec<LogEntry>> {
+    pub(super) async fn compact_log(&mut self) -> Fallible<Vec<LogEntry>> {
         self.database.complete_log(&self.tables).await?;
         let id = self.database.queries().log_id;
         let log = self.database.log();
@@ -359,11 +253,22 @@ impl Store {
             let change = Change { row: self.parse(&table, &image), table, count };
             entries.push(LogEntry { relation, change, image });
         }
-        for ids in cancelled.chunks(BATCH) {
-            let sql = format!("DELETE FROM {log} WHERE {id} IN ({})", ids.join(","));
-            self.database.connection().query(&sql).await?;
-        }
+        self.delete_entries(&cancelled).await?;
         Ok(entries)
+    }
+
+    /// `ids` are literals.
+    pub(super) async fn delete_entries(&mut self, ids: &[String]) -> Fallible<()> {
+        let id = self.database.queries().log_id;
+        for ids in ids.chunks(BATCH) {
+            self.execute(&format!(
+                "DELETE FROM {} WHERE {id} IN ({})",
+                self.database.log(),
+                ids.join(",")
+            ))
+            .await?;
+        }
+        Ok(())
     }
 
     /// Restores the seed. The undo log records that too, so it proves that nothing is left, except
@@ -413,6 +318,41 @@ impl Store {
         let sql = &self.database.scoped(self.database.queries().sequences);
         let rows = self.database.connection().texts(sql).await?.into_iter();
         Ok(rows.filter_map(|[name, position]| Some((name, position.parse().ok()?))).collect())
+    }
+
+    /// Raises the marks to the present positions.
+    pub(crate) async fn mark_sequences(&mut self, marks: &mut HighWaterMarks) -> Fallible<()> {
+        for [name, position, direction] in
+            self.select(self.database.queries().used_sequences).await?
+        {
+            // A sequence of MySQL is named by its table, whose database may differ between jobs.
+            let table = self.tables.iter().find(|table| table.quoted == name);
+            let Ok(position) = position.parse() else { continue };
+            let mark =
+                marks.0.entry(table.map_or(name, |table| table.name.clone())).or_insert(position);
+            *mark = if direction == "1" { position.max(*mark) } else { position.min(*mark) };
+        }
+        Ok(())
+    }
+
+    /// Moves each sequence that is behind its mark up to it.
+    pub(crate) async fn raise_sequences(&mut self, marks: &mut HighWaterMarks) -> Fallible<()> {
+        let mut present = HighWaterMarks::default();
+        self.mark_sequences(&mut present).await?;
+        self.mark_sequences(marks).await?;
+        for (name, mark) in marks.0.iter().filter(|(name, mark)| present.0.get(*name) != Some(mark))
+        {
+            let name = self
+                .tables
+                .iter()
+                .find(|table| table.name == *name)
+                .map_or(name, |table| &table.quoted);
+            if let Some(sql) = self.database.advance_sequence(&self.tables, name, *mark) {
+                // It may belong to another schema of the recording.
+                self.execute(&sql).await.ok();
+            }
+        }
+        Ok(())
     }
 
     /// Positions for the sequences that runs have used, which keep their values apart.

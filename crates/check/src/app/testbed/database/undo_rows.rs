@@ -15,17 +15,20 @@ pub(super) struct LogEntry {
     pub image: String,
 }
 
-/// How much more or less often each row occurs, by the number of its table and its image.
+/// About what a row takes in memory beside its image.
+pub(super) const ROW_OVERHEAD: usize = 80;
+
+/// How much more or less often each row occurs, by the name of its table and its image.
 #[derive(Clone, Default)]
 pub(crate) struct RowDelta {
-    counts: BTreeMap<(usize, Rc<str>), i64>,
+    tables: BTreeMap<String, BTreeMap<Rc<str>, i64>>,
     size: usize,
 }
 
 impl RowDelta {
-    pub(super) fn add_row(&mut self, relation: usize, image: Rc<str>, count: i64) {
-        let size = image.len() + size_of::<(usize, Rc<str>, i64)>();
-        match self.counts.entry((relation, image)) {
+    pub(super) fn add_row(&mut self, table: &str, image: Rc<str>, count: i64) {
+        let size = image.len() + ROW_OVERHEAD;
+        match self.tables.entry(table.to_owned()).or_default().entry(image) {
             btree_map::Entry::Vacant(entry) => {
                 entry.insert(count);
                 self.size += size;
@@ -40,9 +43,11 @@ impl RowDelta {
 
     /// A `sign` of -1 subtracts.
     pub(crate) fn add(&mut self, other: &Self, sign: i64) {
-        other.counts.iter().for_each(|((relation, image), count)| {
-            self.add_row(*relation, Rc::clone(image), sign * count);
-        });
+        for (table, rows) in &other.tables {
+            for (image, count) in rows {
+                self.add_row(table, Rc::clone(image), sign * count);
+            }
+        }
     }
 
     /// In bytes.
@@ -50,8 +55,8 @@ impl RowDelta {
         self.size
     }
 
-    pub(super) fn rows(&self) -> impl Iterator<Item = (usize, &str, i64)> {
-        self.counts.iter().map(|((relation, image), count)| (*relation, &**image, *count))
+    pub(super) fn rows(&self, table: &Table) -> impl Iterator<Item = (&str, i64)> {
+        self.tables.get(&table.name).into_iter().flatten().map(|(image, count)| (&**image, *count))
     }
 }
 

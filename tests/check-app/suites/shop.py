@@ -1,0 +1,144 @@
+"""A shop on either database, and a test suite that manages that database.
+
+`shop.py serve` is the application, and `shop.py STEP...` the suite. A step is a function below:
+with a slash before its name it runs as a request, and otherwise directly.
+"""
+
+import os
+import sys
+from http.server import BaseHTTPRequestHandler, HTTPServer
+from urllib.request import urlopen
+
+IS_MYSQL = os.environ["DB_CONNECTION"] == "mysql"
+NAME = os.environ["DB_NAME"]
+ID = "id int AUTO_INCREMENT PRIMARY KEY" if IS_MYSQL else "id serial PRIMARY KEY"
+
+
+def sql(*statements, database=NAME):
+    """Returns the rows of the last statement."""
+    login = {key: os.environ[f"DB_{key.upper()}"] for key in ("host", "user", "password")}
+    login |= {"port": int(os.environ["DB_PORT"]), "autocommit": True}
+    if IS_MYSQL:
+        import pymysql
+
+        connection = pymysql.connect(database=database, ssl_disabled=True, **login)
+    else:
+        import psycopg
+
+        connection = psycopg.connect(dbname=database or "postgres", **login)
+    with connection, connection.cursor() as cursor:
+        for statement in statements:
+            cursor.execute(statement)
+        return cursor.description and cursor.fetchall()
+
+
+def connect():
+    sql("SELECT 1")
+
+
+def migrate():
+    sql(
+        f"CREATE TABLE products ({ID}, stock int, likes int DEFAULT 0)",
+        f"CREATE TABLE orders ({ID}, product int,"
+        " FOREIGN KEY (product) REFERENCES products (id) ON DELETE CASCADE)",
+        "CREATE TABLE notes (text text)",
+        "CREATE VIEW offers AS SELECT id FROM products",
+    )
+
+
+def rename_column():
+    sql("ALTER TABLE products RENAME COLUMN likes TO stars", "UPDATE products SET stars = 1")
+
+
+def drop_tables():
+    sql("DROP VIEW offers", "DROP TABLE notes, orders, products")
+
+
+def recreate_database():
+    sql(f"DROP DATABASE {NAME}", f"CREATE DATABASE {NAME}", database=None)
+
+
+def seed():
+    sql("INSERT INTO products (stock) VALUES (5)", "INSERT INTO orders (product) VALUES (1), (1)")
+
+
+def seed_without_triggers():
+    """As the fixtures of Rails do."""
+    sql("ALTER TABLE products DISABLE TRIGGER ALL")
+    seed()
+    sql("ALTER TABLE products ENABLE TRIGGER ALL")
+
+
+def seed_many():
+    digits = " UNION ".join(f"SELECT {digit}" for digit in range(60))
+    sql(f"INSERT INTO orders (product) WITH d AS ({digits}) SELECT 1 FROM d a, d b, d c")
+
+
+def truncate():
+    if IS_MYSQL:
+        sql("SET foreign_key_checks = 0", "TRUNCATE orders", "TRUNCATE products")
+    else:
+        sql("TRUNCATE orders, products RESTART IDENTITY")
+
+
+def create_routines():
+    sql(
+        "CREATE MATERIALIZED VIEW sales AS SELECT count(*) FROM orders",
+        "CREATE FUNCTION tally() RETURNS void LANGUAGE sql AS 'REFRESH MATERIALIZED VIEW sales'",
+        "CREATE FUNCTION on_note() RETURNS trigger LANGUAGE plpgsql"
+        " AS 'BEGIN PERFORM tally(); RETURN NULL; END'",
+        "CREATE TRIGGER on_note AFTER INSERT ON notes EXECUTE FUNCTION on_note()",
+    )
+
+
+def note():
+    sql("INSERT INTO notes VALUES ('sold')")
+
+
+def add(column, amount):
+    [[value]] = sql(f"SELECT {column} FROM products WHERE id = 1")
+    sql(f"UPDATE products SET {column} = {value + amount} WHERE id = 1")
+
+
+def buy():
+    add("stock", -1)
+    sql("INSERT INTO orders (product) SELECT id FROM offers")
+
+
+def like():
+    add("likes", 1)
+
+
+def star():
+    add("stars", 1)
+
+
+def order_by_fixed_id():
+    sql("INSERT INTO products (stock) VALUES (1)", "INSERT INTO orders (product) VALUES (2)")
+
+
+def create_folder():
+    os.mkdir("invoices")
+    note()
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self):
+        status = 500
+        try:
+            globals()[self.path[1:]]()
+            status = 204
+        finally:
+            self.send_response(status)
+            self.end_headers()
+
+
+def serve():
+    HTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
+
+
+for step in sys.argv[1:]:
+    if step.startswith("/"):
+        urlopen(os.environ["APP_URL"] + step, b"").close()
+    else:
+        globals()[step]()

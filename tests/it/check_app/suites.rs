@@ -1,0 +1,88 @@
+//! Recordings of a test suite that seeds, truncates or migrates its database.
+
+use crate::support::temp_project::TempProject;
+
+/// `setup` and `suite` are steps of `shop.py`.
+async fn record(flags: &str, setup: &str, suite: &str) -> (i32, String) {
+    let project = TempProject::new(&[("shop.py", include_str!("../../check-app/suites/shop.py"))]);
+    let commands = format!("--setup 'python shop.py {setup}' --serve 'python shop.py serve'");
+    project
+        .check(&format!(
+            "--record --details --time none --budget 2 {flags} {commands} -- python shop.py {suite}"
+        ))
+        .await
+}
+
+fn assert_races((code, output): &(i32, String), routes: &[&str]) {
+    assert_eq!(*code, 1, "{output}");
+    for route in routes {
+        assert!(output.contains(&format!("Race in POST {route}")), "{route}: {output}");
+    }
+    for problem in ["Only one job", "sent again", "client failed"] {
+        assert!(!output.contains(problem), "{problem}: {output}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suite_may_truncate() {
+    for flags in ["--db postgres", "--db mysql"] {
+        let result = record(flags, "migrate seed", "/truncate seed /buy truncate").await;
+        assert_races(&result, &["/buy"]);
+        assert!(result.1.contains("POST /truncate: it resets the database"), "{}", result.1);
+    }
+}
+
+async fn migrates(flags: &str) {
+    let suite =
+        "migrate seed /like /rename_column /star recreate_database /migrate seed /buy drop_tables";
+    assert_races(&record(flags, "connect", suite).await, &["/like", "/star", "/buy"]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suite_may_migrate_postgres() {
+    migrates("--jobs 2").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suite_may_migrate_mysql() {
+    migrates("--jobs 2 --db mysql").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn fixtures_may_disable_triggers() {
+    assert_races(
+        &record("--jobs 2", "migrate", "seed_without_triggers /buy truncate").await,
+        &["/buy"],
+    );
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_a_suite_may_seed_many_rows() {
+    for flags in ["--db postgres", "--db mysql"] {
+        let result = record(flags, "migrate seed", "/buy /seed_many").await;
+        assert_races(&result, &["/buy"]);
+        assert!(result.1.contains("POST /seed_many: it writes more than"), "{}", result.1);
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn only_the_caller_of_an_unlogged_routine_is_left_out() {
+    let result = record("", "migrate seed create_routines", "/like /note").await;
+    assert_races(&result, &["/like"]);
+    assert!(result.1.contains("POST /note: a recording cannot undo"), "{}", result.1);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_failed_replay_blames_files_only_if_some_have_changed() {
+    let (code, output) = record("", "migrate seed", "/order_by_fixed_id").await;
+    assert!(code == 2 && output.contains("foreign key") && !output.contains("`files`"), "{output}");
+    let (code, output) = record("", "migrate", "/create_folder").await;
+    assert!(code == 2 && output.contains("`files`"), "{output}");
+}
