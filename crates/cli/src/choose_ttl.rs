@@ -25,6 +25,11 @@ const WORK_MAX: Duration = Duration::from_secs(2);
 /// The range of `--risk`. The maximum of a million samples cannot establish a lower risk.
 const RISKS: RangeInclusive<f64> = 3e-6..=0.5;
 
+/// How to size a lease that renews itself.
+const RENEWAL_RULE: &str = "this lock renews its lease, so hold times do not matter. Its TTL is how \
+    long others wait after a crash. Choose one above the renewal interval plus the longest pause or \
+    network stall. See docs/choosing.md#choosing-a-ttl";
+
 /// The hold times, the lock and the risk from which a ttl is chosen.
 #[derive(Debug, Clone, Args)]
 pub struct ChooseTtlArgs {
@@ -139,7 +144,11 @@ fn ttl_strategy_parser() -> impl TypedValueParser<Value = StrategyId> {
     let rows = StrategyId::all().map(StrategyId::row).filter(|row| {
         matches!(row.expected, Expected::ExactWithinTtl | Expected::OversellsOrSticks)
     });
-    PossibleValuesParser::new(rows.map(|row| row.name)).try_map(|name| name.parse::<StrategyId>())
+    let renewed = StrategyId::all().map(StrategyId::row).filter(|row| row.renews_leases);
+    let renewed = renewed.map(|row| PossibleValue::new(row.name).hide(true));
+    let values = rows.map(|row| PossibleValue::new(row.name)).chain(renewed);
+    let ids = PossibleValuesParser::new(values).try_map(|name| name.parse::<StrategyId>());
+    ids.try_map(|id| if id.row().renews_leases { Err(RENEWAL_RULE) } else { Ok(id) })
 }
 
 fn work(text: &str) -> Result<Duration, String> {

@@ -285,6 +285,8 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--holds", "/nowhere/holds"], "", "/nowhere/holds"),
         (&["--holds", "-", "--samples", "500"], "1\n", "cannot be used with"),
         (&["--lock", "fenced"], "", "[possible values: naive, safe, redlock]"),
+        (&["--lock", "watchdog"], "", "renews its lease"),
+        (&["--lock", "etcd"], "", "wait after a crash"),
         (&["--lock", "saef"], "", "did you mean 'safe'?"),
         (&["--risk", "0"], "", "such as 0.001"),
         (&["--risk", "0.000002"], "", "from 0.000003 to 0.5"),
