@@ -10,6 +10,8 @@ pub(crate) mod exit_code_probe;
 pub(crate) mod files;
 pub(crate) mod isolation;
 pub(crate) mod public_port;
+mod redis_dump;
+mod redis_events;
 mod redis_seed;
 mod seed;
 mod seed_switch;

@@ -16,7 +16,7 @@ use crate::app::{
     testbed::{
         database::{schema::Schema, store::HighWaterMarks, undo_rows::RowDelta},
         files::FileSnapshot,
-        redis_seed::RedisDump,
+        redis_dump::RedisDump,
     },
 };
 

@@ -5,7 +5,6 @@ use std::{
     collections::{BTreeMap, BTreeSet},
     mem,
     net::SocketAddr,
-    rc::Rc,
 };
 
 use futures_util::{FutureExt, StreamExt};
@@ -15,13 +14,16 @@ use redis::{
     aio::{MultiplexedConnection, PubSubStream},
     cmd,
 };
-use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use tokio::time::{self, Duration};
+use tokio::time::{self, Duration, Instant};
 
 use crate::{
     app::{
         model::{clock, encoding, word_lists},
+        testbed::{
+            redis_dump::{DumpedValue, RedisDump},
+            redis_events::KeyEvents,
+        },
         waits,
     },
     engine::{
@@ -42,41 +44,23 @@ const SCORES_PER_SECOND: [f64; 3] = [1.0, 1e3, 4_096e3];
 /// How many keys are read at once.
 const BATCH: usize = 100;
 
-/// A key, its TTL in ms, and its serialized value.
-type DumpedKey = (KeyId, i64, Vec<u8>);
-
-/// The dumps of a recording share the keys that have not changed.
-#[derive(Clone, Default, Serialize, Deserialize)]
-#[serde(from = "Vec<DumpedKey>", into = "Vec<DumpedKey>")]
-pub(crate) struct RedisDump(Vec<Rc<DumpedKey>>);
-
-impl From<Vec<DumpedKey>> for RedisDump {
-    fn from(keys: Vec<DumpedKey>) -> Self {
-        Self(keys.into_iter().map(Rc::new).collect())
-    }
-}
-
-impl From<RedisDump> for Vec<DumpedKey> {
-    fn from(dump: RedisDump) -> Self {
-        dump.0.into_iter().map(Rc::unwrap_or_clone).collect()
-    }
-}
-
-impl RedisDump {
-    /// The bytes that it does not share with an earlier dump.
-    pub(super) fn size_beyond(&self, earlier: &Self) -> usize {
-        let shared: BTreeSet<*const DumpedKey> = earlier.0.iter().map(Rc::as_ptr).collect();
-        let own = self.0.iter().filter(|key| !shared.contains(&Rc::as_ptr(key)));
-        size_of_val(&self.0[..])
-            + own.map(|dumped| dumped.0.1.len() + dumped.2.len()).sum::<usize>()
-    }
-}
+/// From this many keys on, only the changed ones are read and restored.
+const TRACKED_MIN: usize = 500;
+/// The others then get their TTL back this often.
+const TTL_REFRESH: Duration = Duration::from_secs(60);
 
 pub(crate) struct RedisSeed {
     connection: MultiplexedConnection,
     expirations: PubSubStream,
-    /// The commands that bring the seed back.
-    restore: redis::Pipeline,
+    client: redis::Client,
+    seed: RedisDump,
+    /// Present if the seed is large.
+    events: Option<KeyEvents>,
+    /// The keys that differ from the seed, beside those of the next events. `None` if they are unknown.
+    stray_keys: Option<BTreeSet<KeyId>>,
+    /// When every key last had the TTL of the seed.
+    refreshed_at: Instant,
+    has_worker: bool,
     /// The server's counts of writes and of expired keys, after the last restore.
     counts: (u64, u64),
     /// The delayed jobs of the seed, such as recurring ones.
@@ -84,7 +68,7 @@ pub(crate) struct RedisSeed {
 }
 
 impl RedisSeed {
-    pub(crate) async fn connect(server: &Embedded) -> Fallible<Self> {
+    pub(crate) async fn connect(server: &Embedded, has_worker: bool) -> Fallible<Self> {
         let config = AsyncConnectionConfig::new()
             .set_connection_timeout(Some(REPLY_TIMEOUT))
             .set_response_timeout(Some(REPLY_TIMEOUT));
@@ -100,36 +84,163 @@ impl RedisSeed {
         Ok(Self {
             connection,
             expirations,
-            restore: redis::pipe(),
+            client,
+            seed: RedisDump::default(),
+            events: None,
+            stray_keys: None,
+            refreshed_at: Instant::now(),
+            has_worker,
             counts: (0, 0),
             seeded_delays: BTreeMap::new(),
         })
     }
 
-    pub(crate) async fn dump(&mut self) -> Fallible<RedisDump> {
-        let mut dump = Vec::new();
-        let mut size = 0;
-        for database in self.used_databases().await? {
-            self.select(database).await?;
-            let keys: Vec<Vec<u8>> = cmd("KEYS").arg("*").query_async(&mut self.connection).await?;
-            for keys in keys.chunks(BATCH) {
-                let mut read = redis::pipe();
-                for key in keys {
-                    read.cmd("PTTL").arg(key).cmd("DUMP").arg(key);
-                }
-                let values: Vec<(i64, Option<Vec<u8>>)> =
-                    read.query_async(&mut self.connection).await?;
-                for (key, (ttl, value)) in keys.iter().zip(values) {
-                    let Some(value) = value else { continue };
-                    size += key.len() + value.len();
-                    if size > SEED_MAX {
-                        return inconclusive("Redis holds more than 256 MiB. Store less");
-                    }
-                    dump.push(((database, key.clone()), ttl.max(0), value));
-                }
+    /// Makes the present keys the seed, and returns them.
+    pub(super) async fn dump(&mut self) -> Fallible<RedisDump> {
+        let counts = self.read_counts().await?;
+        if mem::replace(&mut self.counts, counts) == counts {
+            return Ok(self.seed.clone());
+        }
+        let keys = match self.changed_keys(DumpedValue::may_be_stream).await? {
+            Some(keys) => keys,
+            None => self.all_keys().await?,
+        };
+        self.stray_keys = Some(BTreeSet::new());
+        let keys = Vec::from_iter(keys);
+        for keys in keys.chunk_by(|one, other| one.0 == other.0).flat_map(|keys| keys.chunks(BATCH))
+        {
+            let mut read = redis::pipe();
+            read.cmd("SELECT").arg(keys[0].0).ignore();
+            for (_, key) in keys {
+                read.cmd("PTTL").arg(key).cmd("DUMP").arg(key);
+            }
+            let values: Vec<(i64, Option<Vec<u8>>)> =
+                read.query_async(&mut self.connection).await?;
+            for (key, (ttl, bytes)) in keys.iter().zip(values) {
+                self.seed.set(key, bytes.map(|bytes| DumpedValue { ttl: ttl.max(0), bytes }));
+            }
+            if self.seed.size() > SEED_MAX {
+                return inconclusive("Redis holds more than 256 MiB. Store less");
             }
         }
-        Ok(dump.into())
+        Ok(self.seed.clone())
+    }
+
+    /// Those of the server and of the seed. If they are many, their changes are tracked from now on.
+    async fn all_keys(&mut self) -> Fallible<BTreeSet<KeyId>> {
+        let mut count = 0;
+        for database in self.used_databases().await? {
+            self.select(database).await?;
+            count += cmd("DBSIZE").query_async::<usize>(&mut self.connection).await?;
+        }
+        self.track(count).await?;
+        let mut keys = BTreeSet::from_iter(self.seed.iter().map(|(key, _)| key.clone()));
+        for database in self.used_databases().await? {
+            self.select(database).await?;
+            let names: Vec<Vec<u8>> =
+                cmd("KEYS").arg("*").query_async(&mut self.connection).await?;
+            keys.extend(names.into_iter().map(|name| (database, name)));
+        }
+        Ok(keys)
+    }
+
+    async fn track(&mut self, count: usize) -> Fallible<()> {
+        self.events = None;
+        if count >= TRACKED_MIN {
+            self.events = Some(KeyEvents::subscribe(&self.client, self.connection.clone()).await?);
+        }
+        Ok(())
+    }
+
+    /// The keys that may differ from the seed, if they are known. `is_volatile` adds those that change
+    /// without a notification, as the consumer groups of a stream do.
+    async fn changed_keys(
+        &mut self,
+        is_volatile: fn(&DumpedValue) -> bool,
+    ) -> Fallible<Option<BTreeSet<KeyId>>> {
+        let Some(events) = &mut self.events else { return Ok(None) };
+        let keys = events.take_after(&mut redis::pipe()).await?.zip(self.stray_keys.take());
+        let volatile =
+            self.seed.iter().filter(|(_, value)| is_volatile(value)).map(|(key, _)| key.clone());
+        Ok(keys.map(|(keys, strays)| keys.into_iter().chain(strays).chain(volatile).collect()))
+    }
+
+    /// Makes the present keys the seed of the runs.
+    pub(super) async fn save(&mut self) -> Fallible<()> {
+        self.dump().await?;
+        self.seeded_delays = self.count_delayed_jobs().await?;
+        Ok(())
+    }
+
+    /// Makes these keys the seed, and the present contents.
+    pub(super) async fn load(&mut self, dump: &RedisDump) -> Fallible<()> {
+        if let Some(strays) = &mut self.stray_keys {
+            strays.extend(
+                dump.beyond(&self.seed).chain(self.seed.beyond(dump)).map(|(key, _)| key.clone()),
+            );
+        }
+        self.seed = dump.clone();
+        self.write_seed().await?;
+        self.seeded_delays = self.count_delayed_jobs().await?;
+        Ok(())
+    }
+
+    pub(super) async fn restore(&mut self) -> Fallible<()> {
+        if self.read_counts().await? != self.counts {
+            self.write_seed().await?;
+        }
+        while self.expirations.next().now_or_never().flatten().is_some() {}
+        Ok(())
+    }
+
+    async fn write_seed(&mut self) -> Fallible<()> {
+        let is_volatile = |value: &DumpedValue| {
+            value.may_be_stream() || (1..2 * TTL_REFRESH.as_millis() as i64).contains(&value.ttl)
+        };
+        let changed = self
+            .changed_keys(is_volatile)
+            .await?
+            .filter(|_| self.refreshed_at.elapsed() < TTL_REFRESH);
+        let is_whole = changed.is_none();
+        let keys =
+            changed.unwrap_or_else(|| self.seed.iter().map(|(key, _)| key.clone()).collect());
+        // In a transaction, so that a consumer in `XREADGROUP` never finds its stream missing.
+        let mut write = redis::pipe();
+        write.atomic();
+        if is_whole {
+            self.track(keys.len()).await?;
+            self.refreshed_at = Instant::now();
+            write.cmd("FLUSHALL").ignore();
+        }
+        let mut selected = None;
+        for id @ (database, key) in &keys {
+            if selected.replace(database) != Some(database) {
+                write.cmd("SELECT").arg(database).ignore();
+            }
+            match self.seed.get(id) {
+                Some(value) => write
+                    .cmd("RESTORE")
+                    .arg(key)
+                    .arg(value.ttl)
+                    .arg(&value.bytes)
+                    .arg("REPLACE")
+                    .ignore(),
+                None => write.cmd("DEL").arg(key).ignore(),
+            };
+        }
+        match &mut self.events {
+            Some(events) => {
+                let written = events.take_after(&mut write).await?;
+                self.stray_keys = if is_whole {
+                    Some(BTreeSet::new())
+                } else {
+                    written.map(|written| &written - &keys)
+                };
+            }
+            None => write.exec_async(&mut self.connection).await?,
+        }
+        self.counts = self.read_counts().await?;
+        Ok(())
     }
 
     async fn used_databases(&mut self) -> Fallible<Vec<u8>> {
@@ -137,64 +248,6 @@ impl RedisSeed {
         Ok((0..DATABASES)
             .filter(|number| info.contains_key(&format!("db{number}").as_str()))
             .collect())
-    }
-
-    /// Brings a dump up to date. A key whose value is unchanged keeps its TTL.
-    pub(super) async fn update(&mut self, dump: &mut RedisDump) -> Fallible<()> {
-        let counts = self.read_counts().await?;
-        if mem::replace(&mut self.counts, counts) == counts && !dump.0.is_empty() {
-            return Ok(());
-        }
-        let earlier = mem::replace(dump, self.dump().await?);
-        let earlier: BTreeMap<&KeyId, &Rc<DumpedKey>> =
-            earlier.0.iter().map(|dumped| (&dumped.0, dumped)).collect();
-        for dumped in &mut dump.0 {
-            if let Some(same) =
-                earlier.get(&dumped.0).filter(|same| same.2 == dumped.2 && same.1 >= dumped.1)
-            {
-                *dumped = Rc::clone(same);
-            }
-        }
-        Ok(())
-    }
-
-    /// Makes these keys the seed, and the present contents.
-    pub(crate) async fn load(&mut self, dump: &RedisDump) -> Fallible<()> {
-        self.remember(dump);
-        Ok(self.restore.exec_async(&mut self.connection).await?)
-    }
-
-    /// Makes the present keys the seed.
-    pub(crate) async fn save(&mut self) -> Fallible<()> {
-        let dump = self.dump().await?;
-        self.remember(&dump);
-        self.save_loaded().await
-    }
-
-    /// Notes that the seed is in place.
-    pub(super) async fn save_loaded(&mut self) -> Fallible<()> {
-        self.seeded_delays = self.count_delayed_jobs().await?;
-        self.counts = self.read_counts().await?;
-        Ok(())
-    }
-
-    fn remember(&mut self, dump: &RedisDump) {
-        self.restore.clear();
-        // In a transaction, so that a consumer in `XREADGROUP` never finds its stream missing.
-        self.restore.atomic().cmd("FLUSHALL");
-        for ((database, key), ttl, value) in dump.0.iter().map(Rc::as_ref) {
-            self.restore.cmd("SELECT").arg(database);
-            self.restore.cmd("RESTORE").arg(key).arg(ttl).arg(value).arg("REPLACE");
-        }
-    }
-
-    pub(crate) async fn restore(&mut self) -> Fallible<()> {
-        if self.read_counts().await? != self.counts {
-            self.restore.exec_async(&mut self.connection).await?;
-            self.counts = self.read_counts().await?;
-        }
-        while self.expirations.next().now_or_never().flatten().is_some() {}
-        Ok(())
     }
 
     /// The names of the keys that have expired since the last restore.
@@ -252,6 +305,9 @@ impl RedisSeed {
     async fn count_delayed_jobs(&mut self) -> Fallible<BTreeMap<String, u64>> {
         let now = clock::unix_now();
         let mut counts = BTreeMap::new();
+        if !self.has_worker {
+            return Ok(counts);
+        }
         for database in self.used_databases().await? {
             self.select(database).await?;
             for key in self.scan(["TYPE", "zset"]).await? {
@@ -325,5 +381,56 @@ impl RedisSeed {
         let mut fields =
             clients.lines().filter(|it| it.contains(&address)).flat_map(|it| it.split(' '));
         Ok(fields.any(|field| field.strip_prefix("flags=").is_some_and(|it| it.contains('b'))))
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    async fn send(redis: &mut RedisSeed, line: &str) -> String {
+        let reply = redis::Cmd::new()
+            .arg(Vec::from_iter(line.split(' ')))
+            .query_async::<redis::Value>(&mut redis.connection)
+            .await;
+        format!("{:?}", reply.unwrap())
+    }
+
+    #[tokio::test]
+    async fn only_the_changed_keys_of_a_large_seed_are_read_and_restored() {
+        let server = locklab_embedded::redis::start().await.unwrap();
+        let redis = &mut RedisSeed::connect(&server, false).await.unwrap();
+        let keys = String::from_iter((0..TRACKED_MIN).map(|number| format!(" key{number} 1")));
+        for line in [
+            &format!("MSET{keys}"),
+            "XADD jobs 1 a b",
+            "XGROUP CREATE jobs all 0",
+            "XGROUP CREATECONSUMER jobs all one",
+        ] {
+            send(redis, line).await;
+        }
+        let first = redis.dump().await.unwrap();
+        for line in [
+            "CONFIG RESETSTAT",
+            "INCR key1",
+            "MOVE key2 3",
+            "XREADGROUP GROUP all one STREAMS jobs >",
+        ] {
+            send(redis, line).await;
+        }
+        assert_eq!(redis.dump().await.unwrap().beyond(&first).count(), 3);
+        redis.load(&first).await.unwrap();
+        let statistics = send(redis, "INFO commandstats").await;
+        assert!(
+            statistics.contains("dump:calls=4,") && statistics.contains("restore:calls=3,"),
+            "{statistics}"
+        );
+        for damage in ["SET new 1", "FLUSHALL", "DEL key7", "SWAPDB 0 1"] {
+            send(redis, damage).await;
+            redis.restore().await.unwrap();
+            let mut observer = RedisSeed::connect(&server, false).await.unwrap();
+            let present = observer.dump().await.unwrap();
+            assert_eq!(present.beyond(&first).chain(first.beyond(&present)).count(), 0, "{damage}");
+        }
     }
 }

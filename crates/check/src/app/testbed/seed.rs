@@ -17,7 +17,7 @@ use crate::{
         testbed::{
             database::server::{self, Server},
             environment::{self, Environment},
-            redis_seed::RedisDump,
+            redis_dump::RedisDump,
         },
     },
     engine::inconclusive::{Fallible, Inconclusive, inconclusive},

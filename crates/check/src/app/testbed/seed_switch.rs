@@ -70,7 +70,7 @@ impl Testbed<'_> {
             }
         }
         if let Some(redis) = &mut self.redis {
-            redis.update(&mut present.keys).await?;
+            present.keys = redis.dump().await?;
         }
         if reads_files {
             present.files = self.context.files.borrow_mut().snapshot()?;
@@ -220,7 +220,6 @@ impl Testbed<'_> {
         self.file_seed = files.clone();
         if let Some(redis) = &mut self.redis {
             redis.load(keys).await?;
-            redis.save_loaded().await?;
         }
         for store in &mut self.stores {
             store.restore(is_ignored).await?;

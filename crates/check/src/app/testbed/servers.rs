@@ -140,7 +140,7 @@ impl<'a> Testbed<'a> {
         if let Some(server) = &redis_server {
             server.password().clone_into(&mut environment.redis_password);
             versions.push(version(server.version()));
-            let redis = redis.insert(RedisSeed::connect(server).await?);
+            let redis = redis.insert(RedisSeed::connect(server, project.worker.is_some()).await?);
             if let Some(seed) = &seed {
                 redis.load(&seed.redis()?).await?;
             }
