@@ -76,3 +76,15 @@ async fn an_idle_worker_is_an_error_only_if_a_job_was_enqueued() {
     let (code, output) = project.check("--only checkout --budget 1").await;
     assert!(code == 2 && output.contains("ran no job"), "{output}");
 }
+
+#[cfg(target_os = "linux")]
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_running_setup_shows_its_latest_line_and_a_refused_port() {
+    let setup = "curl -s 127.0.0.1:1; echo Applying 0042
+        until grep -q 'setup: Applying 0042' log && grep -q 'refused a connection' log; do sleep 0.1; done
+        exit 7";
+    let project = TempProject::new(&[("setup.sh", setup)]);
+    project.check("--isolate --setup 'timeout 60 sh setup.sh' -- true >log 2>&1").await;
+    assert!(project.read("log").contains("status: 7"), "{}", project.read("log"));
+}

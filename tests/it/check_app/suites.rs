@@ -86,3 +86,16 @@ async fn a_failed_replay_blames_files_only_if_some_have_changed() {
     let (code, output) = record("", "migrate", "/create_folder").await;
     assert!(code == 2 && output.contains("`files`"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_server_error_and_a_failed_client_are_shown_at_once() {
+    let (code, output) = record("--quiet", "connect", "/buy").await;
+    assert!(
+        code == 2 && output.contains("UndefinedTable") && !output.contains("Log in"),
+        "{output}"
+    );
+    let (_, output) = record("", "migrate", "/note /star").await;
+    let (early, _) = output.split_once("Checking 1 of").unwrap();
+    assert!(early.contains("UndefinedColumn") && early.contains("the client failed"), "{output}");
+}

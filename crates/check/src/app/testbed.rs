@@ -9,6 +9,7 @@ pub(crate) mod environment;
 pub(crate) mod exit_code_probe;
 pub(crate) mod files;
 pub(crate) mod isolation;
+mod output_excerpt;
 pub(crate) mod public_port;
 mod redis_dump;
 mod redis_events;

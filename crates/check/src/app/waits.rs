@@ -28,12 +28,14 @@ pub fn missed_limit() -> Option<Duration> {
 
 /// Between two looks at something that sends no notification, such as a process that falls asleep.
 pub(crate) const TICK: Duration = Duration::from_millis(25);
+/// Between two looks for something to tell the user.
+pub(crate) const NOTICE_TICK: Duration = Duration::from_millis(500);
 /// Before the first look at a server, which usually answers at once.
 pub(crate) const FIRST_TICK: Duration = Duration::from_millis(2);
 
 // Setup and servers.
 
-/// For the user's setup command.
+/// For the user's setup command, unless `--patience` is longer.
 pub(crate) const SETUP: Duration = Duration::from_secs(600);
 /// For Locklab's own login to the database.
 pub(crate) const DATABASE_LOGIN: Duration = Duration::from_secs(30);

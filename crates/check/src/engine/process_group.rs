@@ -205,13 +205,8 @@ impl Process {
 
     /// The end of its stdout and stderr, without control characters.
     pub(crate) fn output(&self) -> String {
-        self.masked_output(str::to_owned)
-    }
+        let text = self.output_since(self.output_length().saturating_sub(OUTPUT_MAX));
 
-    /// Like [`Self::output`]. `mask` also sees what comes before the cut, which may split a secret.
-    pub(crate) fn masked_output(&self, mask: impl Fn(&str) -> String) -> String {
-        let text = mask(&self.output_since(self.output_length().saturating_sub(4 * OUTPUT_MAX)));
-        let text = &text[text.ceil_char_boundary(text.len().saturating_sub(OUTPUT_MAX))..];
         text.replace(|it: char| it.is_control() && it != '\n', " ").trim().to_owned()
     }
 

@@ -17,7 +17,7 @@ use crate::{
             ids::Slot,
             statement::{parsed::Label, sql_facts::Kind},
             step::Step,
-            table::{self, Change},
+            table::Change,
         },
         project::{ignored_data::Ignored, recorded_request, settings::RecordingSettings},
         proxy::{
@@ -34,10 +34,14 @@ use crate::{
             selection::{Observed, Selection},
         },
         run::runner::Runner,
-        testbed::servers::Testbed,
+        testbed::{commands::announcing_refusals, servers::Testbed},
         waits,
     },
-    engine::{flags::seconds, inconclusive::Fallible, process_group::Process},
+    engine::{
+        flags::seconds,
+        inconclusive::{Fallible, Inconclusive},
+        process_group::Process,
+    },
 };
 
 /// The recording ends after this many requests.
@@ -47,6 +51,8 @@ const YIELDED_MAX: usize = 200;
 /// The entries and the bytes of the undo log that a checked request may have.
 const ENTRIES_MAX: usize = 50_000;
 const WRITTEN_MAX: usize = 32 << 20;
+/// How many routes get a notice for a server error.
+const FAILED_ROUTES_MAX: usize = 3;
 const OVERLAP: &str =
     "it idled for 2 s, so later requests ran beside it, and its writes may have overlapped theirs";
 const OVERDUE: &str = "its response did not end in time. If it is only slow, raise --patience";
@@ -62,6 +68,10 @@ struct Recorder<'r, 'a> {
     has_written: bool,
     /// When the last request ended its turn.
     turn_ended_at: Instant,
+    /// How much the application had printed when that request began.
+    output_offset: usize,
+    /// The routes whose server errors were announced.
+    failed_routes: BTreeSet<String>,
     /// Whether the last request was for a file, and sent no statement.
     follows_static_file: bool,
     selection: Selection,
@@ -87,11 +97,18 @@ pub(crate) async fn record(
         yielded: VecDeque::new(),
         has_written: true,
         turn_ended_at: Instant::now(),
+        output_offset: 0,
+        failed_routes: BTreeSet::new(),
         follows_static_file: false,
         selection: Selection::default(),
         saved,
     };
-    let failure = recorder.relay_all().await?;
+    let context = recorder.testbed.context;
+    let failure = announcing_refusals(context, Box::pin(recorder.relay_all())).await?;
+    // Without a request to check, the report follows at once.
+    if let Some(failure) = failure.as_ref().filter(|_| !recorder.selection.selected.is_empty()) {
+        context.notify(&format!("The recording is incomplete: {failure}"));
+    }
     recorder.note_stray_steps();
     let Recorder { mut selection, .. } = recorder;
     selection.summary.failure = failure.or(selection.summary.failure);
@@ -116,15 +133,9 @@ impl Recorder<'_, '_> {
             let is_command = !self.queue.clients.processes().is_empty();
             if let Some(status) = self.testbed.processes[Slot::A].as_ref().and_then(Process::status)
             {
+                let reason = format!("the application exited during the recording ({status})");
                 return Ok(Some(
-                    self.testbed
-                        .explain(
-                            &format!("the application exited during the recording ({status})"),
-                            Slot::A,
-                            None,
-                        )
-                        .await
-                        .0,
+                    self.testbed.commands.explain(&reason, &[]).await.0 + &self.latest_output(),
                 ));
             } else if self.selection.summary.requests >= REQUESTS_MAX
                 || self.testbed.checkpoints.is_full()
@@ -222,6 +233,8 @@ impl Recorder<'_, '_> {
             self.testbed.advance(mem::replace(&mut self.has_written, !is_safe) || !is_safe).await?;
         }
         self.testbed.context.files.borrow_mut().begin_run(None)?;
+        self.output_offset =
+            self.testbed.processes[Slot::A].as_ref().map_or(0, Process::output_length);
         let gate = self.testbed.gate().clone();
         let started = Instant::now();
         let mut relayed = RelayedRequest::begin(
@@ -262,9 +275,8 @@ impl Recorder<'_, '_> {
         if self.testbed.context.project.runs_file.is_some() {
             self.saved.push(SavedRequest::of(&observed, has_ended, is_partner));
         }
-        // The application may log the cause where Locklab does not see it.
-        if observed.request.status == 500 {
-            self.testbed.context.files.borrow_mut().explain_mounts();
+        if observed.request.status >= 500 {
+            self.announce_server_error(&observed).await;
         }
         self.has_written |= observed.writes;
         if !has_ended {
@@ -272,6 +284,34 @@ impl Recorder<'_, '_> {
             self.yielded.push_front(relayed);
         }
         Ok(observed)
+    }
+
+    /// What the application has printed since the last request began.
+    fn latest_output(&self) -> String {
+        let app = self.testbed.processes[Slot::A].iter();
+        app.map(|app| self.testbed.commands.output("application", app, self.output_offset))
+            .collect()
+    }
+
+    async fn announce_server_error(&mut self, Observed { request, run, .. }: &Observed) {
+        let context = self.testbed.context;
+        self.settings.add_secrets(request, true);
+        let route = self.selection.routes.of(request, &run.steps);
+        if self.failed_routes.len() == FAILED_ROUTES_MAX
+            || !self.failed_routes.insert(route.clone())
+        {
+            return;
+        }
+        let reason = format!("the application answered {route} with {}", request.status);
+        let Inconclusive(mut text) = self.testbed.commands.explain(&reason, &[]).await;
+        match self.latest_output() {
+            output if output.is_empty() => text += "\nIt printed nothing, so look in its log.",
+            output => text += &output,
+        }
+        context.notify(&format!("While recording, {text}"));
+        self.selection.server_error.get_or_insert(text);
+        // The application may log the cause where Locklab does not see it.
+        context.files.borrow_mut().explain_mounts();
     }
 
     /// The rows that a request has changed, or else why it is not checked.

@@ -107,6 +107,8 @@ type Signature = (String, u64);
 pub(crate) struct Selection {
     pub selected: Vec<Selected>,
     pub summary: RecordingSummary,
+    /// The first response with a status of 500 or more, and the application's output.
+    pub server_error: Option<String>,
     /// The statements that wrote after a response, with their tables.
     pub late_writes: BTreeMap<Label, String>,
     /// The routes of the requests that were meant to write, and succeeded, but changed nothing in

@@ -3,6 +3,7 @@
 use std::{
     collections::BTreeSet,
     ffi::{OsStr, OsString},
+    mem,
     net::{Ipv4Addr, SocketAddr, TcpListener},
     process::ExitStatus,
 };
@@ -15,8 +16,10 @@ use crate::{
         project::settings::Project,
         proxy::gate::Gate,
         testbed::{
+            context::Context,
             environment::{Addresses, Environment, REMOVED},
             isolation,
+            output_excerpt::excerpt,
         },
         waits,
     },
@@ -24,7 +27,7 @@ use crate::{
         flags::seconds,
         inconclusive::{Fallible, Inconclusive, inconclusive},
         process_group::Process,
-        text::list,
+        text::{list, shorten},
     },
 };
 
@@ -68,10 +71,27 @@ impl Commands<'_> {
     }
 
     /// Runs the setup to its end. Nothing else may run unless it has used the test database.
-    pub(crate) async fn run_setup(&self, at: Addresses) -> Fallible<()> {
+    pub(crate) async fn run_setup(&self, at: Addresses, context: &Context<'_>) -> Fallible<()> {
         let setup =
             self.spawn_shell(&self.project.setup, &Identity { at, buyer: 1, token: None })?;
-        let has_exited = self.await_exit(&setup, waits::SETUP).await;
+        let limit = waits::SETUP.max(self.project.patience);
+        let show_latest_line = || {
+            let output = self
+                .project
+                .secrets
+                .mask_output(&setup.output_since(setup.output_length().saturating_sub(8 << 10)));
+            if let Some(line) = output.rsplit(['\n', '\r']).find(|line| !line.trim().is_empty()) {
+                context.progress(format!(
+                    "Running the setup: {}",
+                    shorten(&excerpt(line.trim()), 100)
+                ));
+            }
+        };
+        let has_exited = announcing_refusals(
+            context,
+            with_ticks(self.await_exit(&setup, limit), show_latest_line),
+        )
+        .await;
         let has_logged_in = self.gate.borrow().logins > 0;
         let mut reason = match setup.status().filter(|_| has_exited) {
             Some(status) if status.success() && has_logged_in => return Ok(()),
@@ -82,8 +102,9 @@ impl Commands<'_> {
                 .to_owned(),
             Some(status) => format!("the setup command failed ({status})"),
             None => format!(
-                "the setup command did not end in {}. Start servers with --serve",
-                seconds(waits::SETUP)
+                "the setup command did not end in {}. If it is only slow, raise --patience above \
+                 that. Start servers with --serve",
+                seconds(limit)
             ),
         };
         if let Some(cause) = setup.status().and_then(shell_failure) {
@@ -129,13 +150,16 @@ impl Commands<'_> {
                 .or(lookup)
                 .map(|it| format!("\n{it}.")),
         );
-        for (name, process) in programs {
-            let output = process.masked_output(|text| self.project.secrets.mask_output(text));
-            if !output.is_empty() {
-                text += &format!("\nOutput of the {name}:\n  {}", output.replace('\n', "\n  "));
-            }
-        }
+        text.extend(programs.iter().map(|(name, process)| self.output(name, process, 0)));
         Inconclusive(text)
+    }
+
+    /// What a program has printed from `offset` on, as the end of a message.
+    pub(crate) fn output(&self, name: &str, process: &Process, offset: usize) -> String {
+        match excerpt(&self.project.secrets.mask_output(&process.output_since(offset))) {
+            output if output.is_empty() => output,
+            output => format!("\nOutput of the {name}:\n  {}", output.replace('\n', "\n  ")),
+        }
     }
 }
 
@@ -174,6 +198,33 @@ pub(crate) fn refusals() -> Option<String> {
              --allow-port"
         )
     })
+}
+
+/// Tells of refused connections during `work`, which may retry them for minutes.
+pub(crate) async fn announcing_refusals<T>(
+    context: &Context<'_>,
+    work: impl Future<Output = T>,
+) -> T {
+    let mut earlier = None;
+    with_ticks(work, || {
+        // A port that accepts by the next tick was only starting.
+        if let Some(refused) = mem::replace(&mut earlier, refusals())
+            .filter(|refused| Some(refused) == earlier.as_ref())
+        {
+            context.notify_once(&format!("Isolation refused {refused}."));
+        }
+    })
+    .await
+}
+
+async fn with_ticks<T>(work: impl Future<Output = T>, mut tick: impl FnMut()) -> T {
+    let mut work = Box::pin(work);
+    loop {
+        match time::timeout(waits::NOTICE_TICK, &mut work).await {
+            Ok(result) => return result,
+            Err(_) => tick(),
+        }
+    }
 }
 
 /// A free port that no other process of this check has been given.

@@ -2,6 +2,7 @@
 
 use std::{
     cell::{Cell, RefCell},
+    collections::BTreeSet,
     net::SocketAddr,
 };
 
@@ -32,6 +33,7 @@ pub(crate) struct Context<'a> {
     /// The two parts of the progress line.
     step: RefCell<String>,
     status: RefCell<String>,
+    notified: RefCell<BTreeSet<String>>,
 }
 
 impl<'a> Context<'a> {
@@ -51,12 +53,19 @@ impl<'a> Context<'a> {
             deadline: Cell::default(),
             step: RefCell::default(),
             status: RefCell::default(),
+            notified: RefCell::default(),
         }
     }
 
     /// Prints a line that stays, unlike the progress.
     pub(crate) fn notify(&self, text: &str) {
         (self.notice)(&self.project.secrets.mask_message(text));
+    }
+
+    pub(crate) fn notify_once(&self, text: &str) {
+        if self.notified.borrow_mut().insert(text.to_owned()) {
+            self.notify(text);
+        }
     }
 
     pub(crate) fn progress(&self, step: impl Into<String>) {

@@ -30,7 +30,7 @@ use crate::{
         testbed::{
             app_startup,
             checkpoints::Checkpoints,
-            commands::{Commands, Identity, reserve_port},
+            commands::{Commands, Identity, announcing_refusals, reserve_port},
             context::Context,
             database::{
                 server::Server,
@@ -39,7 +39,8 @@ use crate::{
             },
             environment::{Addresses, Environment},
             files::FileSnapshot,
-            redis_seed::{RedisDump, RedisSeed},
+            redis_dump::RedisDump,
+            redis_seed::RedisSeed,
             seed::{Seed, SeedCache},
             worker_startup,
         },
@@ -102,7 +103,7 @@ impl<'a> Testbed<'a> {
         }
         context.progress("Starting the application");
         context.files.borrow_mut().begin_run(None)?;
-        testbed.open().await?;
+        announcing_refusals(context, Box::pin(testbed.open())).await?;
         testbed.end_file_writes()?;
         testbed.file_seed = context.files.borrow_mut().snapshot()?;
         let heartbeats = worker_startup::heartbeat_tables(&testbed.gate().borrow().worker_idle);
@@ -218,7 +219,7 @@ impl<'a> Testbed<'a> {
     async fn run_setup(&self) -> Fallible<()> {
         self.context.files.borrow_mut().begin_setup()?;
         match self.setup_addresses {
-            Some(at) => self.commands.run_setup(at).await,
+            Some(at) => self.commands.run_setup(at, self.context).await,
             None => Ok(()),
         }
     }

@@ -14,7 +14,7 @@ use crate::{
         project::server_url::ServerUrl,
         proxy::database_guard::{DatabaseGuard, Inventory},
         testbed::{
-            database::{connection::Connection, mysql, mysql_dump, postgres},
+            database::{connection::Connection, mysql_dump, postgres},
             isolation,
         },
     },

@@ -5,7 +5,6 @@
 
 use std::{
     collections::{BTreeMap, BTreeSet},
-    mem,
     net::SocketAddr,
     sync::Arc,
 };
@@ -19,10 +18,10 @@ use crate::{
         },
         testbed::database::{
             connection::ROWS_MAX,
-            driver::{self, BATCH, Database},
+            driver::{BATCH, Database},
             mysql, postgres,
             sequences::{self, Positions},
-            undo_rows::{LogEntry, RowDelta},
+            undo_rows::LogEntry,
         },
     },
     engine::inconclusive::{Fallible, Inconclusive, inconclusive},
