@@ -115,6 +115,7 @@ install-examples:
 	@scripts/pypi huey huey==3.5.5
 	@scripts/pypi fastapi fastapi==0.169.1
 	@scripts/pypi uvicorn uvicorn==0.58.0
+	@scripts/pypi gunicorn gunicorn==23.0.0
 	@scripts/pypi asyncpg asyncpg==0.32.0
 	@scripts/pypi tooz tooz==9.2.0
 	@scripts/pypi schemathesis schemathesis==4.32.5

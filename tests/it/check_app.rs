@@ -23,6 +23,7 @@ mod run_counts;
 mod safety;
 mod search;
 mod secrets;
+mod source_lines;
 mod suites;
 mod sweeps;
 mod symptoms;

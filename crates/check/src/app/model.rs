@@ -13,6 +13,7 @@ pub(crate) mod overlap;
 pub(crate) mod plan;
 pub(crate) mod replay_flag;
 pub(crate) mod rpc;
+pub(crate) mod stack;
 pub(crate) mod statement;
 pub(crate) mod step;
 pub(crate) mod table;

@@ -91,6 +91,7 @@ pub(crate) async fn start(
 }
 
 async fn serve(client: TcpStream, protocol: Protocol, mut session: Session) {
+    session.client_port = client.peer_addr().ok().map(|address| address.port());
     if let Err(Closed::Unsupported(description)) = relay(client, protocol, &mut session).await {
         session.gate.record_violation(&description);
     }

@@ -3,5 +3,7 @@
 pub(crate) mod actors;
 pub(crate) mod calibration;
 pub(crate) mod enqueueing;
+pub(crate) mod probe_cache;
 pub(crate) mod runner;
+pub(crate) mod stack_sampler;
 mod work_after_response;

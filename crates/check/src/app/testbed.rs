@@ -8,6 +8,7 @@ pub(crate) mod database;
 pub(crate) mod environment;
 pub(crate) mod exit_code_probe;
 pub(crate) mod files;
+pub(crate) mod hooks;
 pub(crate) mod isolation;
 mod output_excerpt;
 pub(crate) mod public_port;

@@ -64,6 +64,12 @@ pub(crate) const BUSY_AFTER_RESPONSE: Duration = Duration::from_millis(200);
 pub(crate) const NEXT_SECOND: Duration = Duration::from_millis(1_100);
 /// For a response after an injected error. Some applications then never respond.
 pub(crate) const AFTER_REJECTION: Duration = Duration::from_secs(5);
+/// For a process to come to rest before its stacks are sampled.
+pub(crate) const BEFORE_SAMPLE: Duration = Duration::from_millis(100);
+/// For a hook's answer, from a process that stays busy.
+pub(crate) const SAMPLE: Duration = Duration::from_secs(2);
+/// For all samples of one run.
+pub(crate) const SAMPLING: Duration = Duration::from_secs(20);
 /// The longest lease that expires before a retry.
 pub(crate) const LEASE: Duration = Duration::from_secs(60);
 /// The least sleep after which an actor counts as waiting: see [`Timing::stall`].

@@ -5,7 +5,10 @@ use std::{fs, path::Path};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    app::{judge::stack_trace::Frame, project::text_file},
+    app::{
+        model::stack::{Frame, HOOK_FOLDER},
+        project::text_file,
+    },
     engine::text::shorten,
 };
 
@@ -22,13 +25,20 @@ const PACKAGE_FOLDERS: [&str; 7] = [
 /// Parts of the paths of runtimes.
 const RUNTIME_PATHS: [&str; 6] =
     ["/lib/python", "/lib/ruby/", "/usr/lib/", "/go/src/", "/pkg/mod/", "/libexec/src/"];
-/// Drivers, ORMs, frameworks and queues, which only pass statements on. `*` ends a prefix.
-const INFRASTRUCTURE: &str = ".prisma @mikro-orm @nestjs @prisma actioncable actionpack activejob activemodel activerecord \
-    activesupport aiohttp aiomysql amqp anyio asgiref asyncpg better-call billiard body-parser bullmq celery click django doctrine \
-    drizzle-orm express fastapi fastify flask flask_sqlalchemy graphql gunicorn httpcore httpx illuminate ioredis knex kombu kysely \
-    laravel mariadb mysql* objection peewee pg pg-* postgres predis psycopg* puma pymysql rack rack-* railties redis redis-* requests \
-    rest_framework router rxjs sequel sequelize sidekiq sqlalchemy sqlmodel starlette stripe symfony tortoise trilogy typeorm urllib3 \
-    uvicorn webrick werkzeug";
+/// Drivers and ORMs, which only pass statements on. `*` ends a prefix.
+const CLIENTS: &str = "\
+    .prisma @mikro-orm @prisma activerecord aiomysql asyncpg doctrine drizzle-orm httpcore \
+    httpx ioredis knex kysely mariadb mysql* objection peewee pg pg-* postgres predis \
+    psycopg* pymysql redis redis-* requests sequel sequelize sqlalchemy sqlmodel stripe \
+    tortoise trilogy typeorm urllib3";
+/// Servers, frameworks and queues, which do likewise.
+const FRAMEWORKS: &str = "\
+    @nestjs a2wsgi actioncable actionpack activejob activemodel activesupport aiohttp amqp \
+    anyio asgiref better-call billiard body-parser bullmq celery click connection_pool \
+    cornice django eventlet express fastapi fastify flask flask_sqlalchemy gevent graphql \
+    gunicorn illuminate kombu laravel puma pyramid pyramid_* rack rack-* railties \
+    rest_framework router rxjs sidekiq sinatra starlette symfony tornado transaction trio \
+    twisted uvicorn waitress webob webrick werkzeug zope";
 /// Where Maven and Gradle keep the sources that a JVM names by their package.
 const JVM_SOURCES: [&str; 4] = ["src/main/*", "*/src/main/*", "*/*/src/main/*", "src"];
 /// How many lines at the start of a file may say that it is generated.
@@ -66,12 +76,12 @@ fn locate(path: &str, root: &Path) -> Option<(String, bool)> {
         .map_or_else(|_| path.to_owned(), |rest| rest.to_string_lossy().into_owned());
     // The project itself may lie in a folder named `vendor`.
     let rooted = format!("/{}", relative.trim_start_matches("./"));
-    if let Some(package) = PACKAGE_FOLDERS
-        .iter()
-        .filter_map(|folder| Some(rooted.rsplit_once(folder)?.1))
-        .min_by_key(|rest| rest.len())
-    {
-        return (!is_infrastructure(package)).then(|| (package.to_owned(), true));
+    if path.contains(HOOK_FOLDER) {
+        return None;
+    }
+    if let Some(package) = package_path(&rooted) {
+        let is_infrastructure = is_listed(package, CLIENTS) || is_listed(package, FRAMEWORKS);
+        return (!is_infrastructure).then(|| (package.to_owned(), true));
     }
     let is_outside = Path::new(&relative).is_absolute();
     if is_outside && RUNTIME_PATHS.iter().any(|part| path.contains(part)) {
@@ -97,15 +107,29 @@ fn locate(path: &str, root: &Path) -> Option<(String, bool)> {
     Some((own.unwrap_or(&file).to_string_lossy().into_owned(), own.is_none()))
 }
 
+/// The path within its package, if a frame is in a driver or an ORM.
+pub(super) fn client(frame: &Frame) -> Option<&str> {
+    package_path(&frame.file)
+        .filter(|path| is_listed(path, CLIENTS) || path.starts_with("django/db/"))
+}
+
+/// The part of a path that follows its folder of packages.
+fn package_path(path: &str) -> Option<&str> {
+    PACKAGE_FOLDERS
+        .iter()
+        .filter_map(|folder| Some(path.rsplit_once(folder)?.1))
+        .min_by_key(|rest| rest.len())
+}
+
 /// `path` begins with the name of its package, which for a gem ends with its version.
-fn is_infrastructure(path: &str) -> bool {
+fn is_listed(path: &str, packages: &str) -> bool {
     let folder = path.split('/').next().unwrap_or_default().to_lowercase();
     let words = folder
         .trim_end_matches(".py")
         .split('-')
         .take_while(|word| !word.starts_with(|it: char| it.is_ascii_digit()));
     let name = words.collect::<Vec<_>>().join("-");
-    INFRASTRUCTURE.split_whitespace().any(|known| {
+    packages.split_whitespace().any(|known| {
         known.strip_suffix('*').map_or(name == known, |prefix| name.starts_with(prefix))
     })
 }

@@ -12,6 +12,8 @@ use crate::app::{
 
 /// A database layer gives different statements this many frames in common, this many folders deep.
 const LAYER_MIN: usize = 3;
+/// A common caller that is further away than this is mostly a middleware.
+const HELPER_DEPTH_MAX: usize = 2;
 
 /// The frames that are not infrastructure, the innermost first, for each step that was probed.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
@@ -32,6 +34,42 @@ impl SourceLines {
     pub(crate) fn of(&self, run: &Run, step: StepIndex) -> Vec<SourceLine> {
         let traced = run.trace.iter().find(|(_, index)| *index == step);
         traced.map(|(traced, _)| self.of_id(traced.id)).unwrap_or_default()
+    }
+
+    /// Like [`Self::of`], with the call that gives a helper's line its context.
+    pub(crate) fn with_caller(&self, run: &Run, step: StepIndex) -> Vec<SourceLine> {
+        let traced = run.trace.iter().find(|(_, index)| *index == step);
+        let mut lines = self.of(run, step);
+        lines.extend(traced.and_then(|(traced, _)| self.caller(traced.id)).cloned());
+        lines
+    }
+
+    /// The line in the function that also leads to the actor's other statements, since a fix must span
+    /// them. Failing that, the first caller of a line in a package.
+    fn caller(&self, id: Pause) -> Option<&SourceLine> {
+        let (_, trace) = self.traces.iter().find(|(own, _)| *own == id)?;
+        let [shown] = &self.of_id(id)[..] else { return None };
+        let start = trace.iter().position(|line| line == shown)?;
+        let is_beside = |one: &SourceLine, other: &SourceLine| {
+            one.file == other.file && one.function == other.function
+        };
+        // In a race of an operation with itself, the rival's statements are its own too.
+        let runs_this_code =
+            |actor| self.traces.iter().any(|(other, lines)| other.actor == actor && lines == trace);
+        let others = self.traces.iter().filter(|(other, _)| runs_this_code(other.actor));
+        let forks = others.filter_map(|(_, other)| {
+            trace.iter().rposition(|line| {
+                line.function.is_some()
+                    && !other.contains(line)
+                    && other.iter().any(|rival| is_beside(line, rival))
+            })
+        });
+        match forks.min().filter(|fork| *fork <= start + HELPER_DEPTH_MAX) {
+            Some(fork) => Some(&trace[fork]).filter(|line| {
+                fork > start && (&line.file, line.line) != (&shown.file, shown.line)
+            }),
+            None => trace[start..].iter().find(|line| shown.is_package && !is_beside(line, shown)),
+        }
     }
 
     fn of_id(&self, id: Pause) -> Vec<SourceLine> {
@@ -105,6 +143,20 @@ mod tests {
             |line| [(layer, 1), (layer, 2), (layer, 3), (layer, line), ("app/Block.php", line)];
         let sources = sources(&[(id(Role::A, 1), &through(10)), (id(Role::A, 2), &through(20))]);
         assert_eq!(shown(&sources, id(Role::A, 2)), ["app/Block.php:20"]);
+    }
+
+    #[test]
+    fn helpers_come_with_their_lines_in_the_function_that_calls_both() {
+        let mut sources = sources(&[
+            (id(Role::A, 1), &[("oscar/get.py", 2), ("oscar/cache.py", 4), ("oscar/put.py", 10)]),
+            (id(Role::A, 2), &[("oscar/put.py", 12)]),
+            (id(Role::B, 3), &[("oscar/store.py", 7), ("oscar/delete.py", 3), ("oscar/put.py", 1)]),
+        ]);
+        for line in sources.traces.iter_mut().flat_map(|(_, trace)| trace) {
+            line.function = Some("run".to_owned());
+        }
+        let callers = sources.traces.iter().map(|(id, _)| Some(sources.caller(*id)?.line));
+        assert_eq!(Vec::from_iter(callers), [Some(10), None, Some(3)]);
     }
 
     #[test]

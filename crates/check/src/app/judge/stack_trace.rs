@@ -4,16 +4,11 @@ use std::ops::Range;
 
 use percent_encoding::percent_decode_str;
 
+use crate::app::model::stack::Frame;
+
 const TRACEBACK: &str = "Traceback (most recent call last):";
 /// The most lines between the message of an error and its first frame.
 const MESSAGE_LINES_MAX: usize = 12;
-
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub(crate) struct Frame {
-    pub file: String,
-    pub line: u32,
-    pub function: Option<String>,
-}
 
 /// The class of the exception that a program died of. A trace that it merely logged has none.
 pub(crate) fn uncaught_exception(stdout: &str, stderr: &str) -> Option<String> {

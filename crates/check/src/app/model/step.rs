@@ -93,6 +93,9 @@ pub(crate) struct Step {
     /// Whether the application had already responded when the server answered.
     #[serde(default)]
     pub follows_response: bool,
+    /// The port of its client's socket.
+    #[serde(skip)]
+    pub client_port: Option<u16>,
     /// When it reached the gate.
     #[serde(skip)]
     pub held_at: Option<Instant>,

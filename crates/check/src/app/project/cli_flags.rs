@@ -138,6 +138,10 @@ pub struct CheckAppArgs {
     #[arg(value_parser = number::between::<u16>(1, u16::MAX))]
     pub(crate) allow_port: Vec<u16>,
 
+    /// Load no hooks into your commands. Source lines then need the stack trace of an injected error
+    #[arg(long)]
+    pub(crate) no_hooks: bool,
+
     /// Tables, columns or outside calls not to compare, separated by commas: an audit log, a view
     /// counter, 'POST /metrics' or email
     #[arg(long, value_name = "TABLE[.COLUMN]", value_delimiter = ',')]

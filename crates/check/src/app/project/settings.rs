@@ -72,6 +72,7 @@ pub struct Project {
     pub(crate) invariants: Vec<String>,
     pub(crate) stub_replies: Arc<[StubReply]>,
     pub(crate) is_strict: bool,
+    pub(crate) has_hooks: bool,
     pub(crate) allowed: Vec<Verdict>,
     pub(crate) accepted: Vec<AcceptedEntry>,
     /// Whether every finding is accepted, and added to the file.
@@ -171,6 +172,7 @@ impl Project {
             invariants: [&file.invariants[..], &args.invariant].concat(),
             stub_replies: args.stub_reply.iter().cloned().chain(replies).collect(),
             is_strict: args.strict || file.strict,
+            has_hooks: !args.no_hooks,
             allowed: [&file.allow[..], &args.allow].concat(),
             accepted: accepted::read()?,
             accepts_all: args.accept,

@@ -82,7 +82,8 @@ pub(super) async fn relay(
                 link.exchange(b"DISCARD\r\n", false).await?;
             }
             session.finish(Reply::error(REJECTION, None), false).await?;
-            link.client.send(format!("-ERR {REJECTION}\r\n").as_bytes()).await;
+            // For the code ERR, phpredis would return false, and throw nothing.
+            link.client.send(format!("-REJECTED {REJECTION}\r\n").as_bytes()).await;
             continue;
         }
         let response = link.exchange(&frame.bytes, is_blocking).await?;

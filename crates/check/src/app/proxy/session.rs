@@ -34,6 +34,7 @@ pub(crate) struct Session {
     pub slot: Option<Slot>,
     /// The Redis database that it has selected.
     pub database: u8,
+    pub client_port: Option<u16>,
     id: Option<SessionId>,
     /// Identifies the open transaction.
     transaction: Option<usize>,
@@ -69,6 +70,7 @@ impl Session {
             gate,
             slot,
             database: 0,
+            client_port: None,
             id: None,
             transaction: None,
             has_steps: false,
@@ -197,6 +199,7 @@ impl Session {
             tampering: None,
             overlaps_job: false,
             follows_response: false,
+            client_port: self.client_port,
             held_at: Some(Instant::now()),
             latency: Duration::ZERO,
         };

@@ -45,7 +45,9 @@ pub(super) async fn serve(
 ) -> Result<(), Closed> {
     client.set_nodelay(true).ok();
     let service = service_fn(|request| async move {
-        let session = Session::open(session.gate.clone(), session.slot);
+        let client_port = session.client_port;
+        let mut session = Session::open(session.gate.clone(), session.slot);
+        session.client_port = client_port;
         let (status, body) =
             answer(request, replies, session).await.map_err(|_| io::ErrorKind::BrokenPipe)?;
         let response = Response::builder().header(header::CONTENT_TYPE, "application/json");

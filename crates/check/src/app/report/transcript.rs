@@ -136,7 +136,7 @@ impl<'a> Transcript<'a> {
                 .request
                 .and_then(|it| self.finding.run.exchanges.get(it))
                 .map(|it| it.request.clone()),
-            source: self.finding.follow_up.sources.of(&self.finding.run, index),
+            source: self.finding.follow_up.sources.with_caller(&self.finding.run, index),
             comment: step.statement.comment.clone(),
             step: Some(index),
         })

@@ -3,7 +3,11 @@
 mod queue_jobs;
 pub(crate) mod request_or_command;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+    rc::Rc,
+};
 
 use enum_map::EnumMap;
 use tokio::{
@@ -25,6 +29,7 @@ use crate::{
         },
         project::operation_pair::OperationPair,
         proxy::gate::Traffic,
+        run::stack_sampler::StackSampler,
         testbed::{commands::Identity, servers::Testbed},
         waits::{self, Timing},
     },
@@ -63,6 +68,8 @@ pub(crate) struct Conditions {
     pub lasting_keys: BTreeSet<KeyId>,
     /// How long these steps are held before they are sent.
     pub delays: BTreeMap<Pause, Duration>,
+    /// Collects the stacks at each step.
+    pub sampler: Option<Rc<RefCell<StackSampler>>>,
 }
 
 /// A step that the scheduler chose to perform.
@@ -378,6 +385,18 @@ impl<'a, 'b> Actors<'a, 'b> {
         }
     }
 
+    async fn sample(&mut self, slot: Slot, index: StepIndex) {
+        let Some(shared) = &self.conditions.sampler else { return };
+        let port = self.traffic.borrow().steps[index].client_port;
+        let Some((hooks, port)) = self.testbed.commands.hooks.zip(port) else { return };
+        let programs =
+            Vec::from_iter(self.command(slot).into_iter().chain(&self.testbed.processes[slot]));
+        let mut sampler = shared.take();
+        let spent = sampler.sample(hooks, &programs, port, index).await;
+        shared.replace(sampler);
+        self.deadline += spent;
+    }
+
     fn send(&mut self, index: StepIndex) {
         self.testbed.gate().send(index);
         self.in_flight.push(index);
@@ -525,6 +544,7 @@ impl System for Actors<'_, '_> {
         };
         let is_uncontended = self.plan.slots().filter(|other| *other != slot).all(is_stuck);
         self.delay(index).await;
+        self.sample(slot, index).await;
         self.performed.push(Performed { index, position: Position(actor), is_uncontended });
         *self.repeats[slot]
             .entry(self.traffic.borrow().steps[index].statement.label())

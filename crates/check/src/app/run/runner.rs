@@ -22,6 +22,7 @@ use crate::{
         run::{
             actors::{Actors, Conditions, OperationState, Performed},
             calibration::Calibration,
+            probe_cache::ProbeCache,
         },
         testbed::{commands::Identity, servers::Testbed},
         waits,
@@ -57,6 +58,7 @@ pub(crate) struct Runner<'a> {
 
     /// Whether the applications may hold values from a run, which a restore does not remove.
     has_cached_state: bool,
+    pub probes: ProbeCache,
 }
 
 impl<'a> Runner<'a> {
@@ -72,6 +74,7 @@ impl<'a> Runner<'a> {
             cold_requests: BTreeSet::new(),
 
             has_cached_state: false,
+            probes: ProbeCache::default(),
         }
     }
 
@@ -89,14 +92,13 @@ impl<'a> Runner<'a> {
         Box::pin(self.testbed.reset(&|table| self.ignored.has(table), restarts)).await
     }
 
-    /// Runs a plan whose fault is a rejection. The run has its output, but no final state.
+    /// Runs a plan for its stacks, after a reset. The run has its output, but no final state.
     pub(crate) async fn probe(
         &mut self,
         operations: &OperationPair<'_>,
         plan: &Plan,
         conditions: &Conditions,
     ) -> Fallible<History> {
-        self.reset(operations).await?;
         let identities = self.prepare(operations).await?;
         let run = Box::pin(self.perform(operations, plan, conditions, &identities)).await?;
         self.recover_from_error(&run).await?;
@@ -249,8 +251,9 @@ impl<'a> Runner<'a> {
             scheduler::run(&mut actors, &schedule).await
         };
         // After an injected error, an application may never respond.
-        let may_hang =
-            fault.is_some_and(|it| matches!(it.kind, FaultKind::Rejection | FaultKind::WriteError));
+        let may_hang = conditions.sampler.is_some()
+            || fault
+                .is_some_and(|it| matches!(it.kind, FaultKind::Rejection | FaultKind::WriteError));
         let trace = trace.or_else(|error| if may_hang { Ok(no_trace()) } else { Err(error) })?;
         let Actors { states, exited, events, performed, longest_sleep, poll_wait, .. } = actors;
         self.poll_wait += poll_wait;

@@ -1,26 +1,32 @@
-//! Finds the line of code that sent a statement, without instrumentation: a replay answers the
-//! statement with an error, and the application's own stack trace names the line.
+//! Finds the lines of code that sent a finding's statements. One replay asks the runtime's hook for
+//! the stack at each. Where that fails, a replay answers the statement with an error, and the
+//! application's own stack trace names the line.
 
 use std::{
-    collections::{BTreeMap, BTreeSet},
+    collections::BTreeMap,
     fs::{self, File},
     io::{Read, Seek, SeekFrom},
     path::{Path, PathBuf},
+    rc::Rc,
 };
 
 use crate::{
     app::{
         diagnosis::{
-            source_files::{self, SourceLine},
+            source_files,
             source_lines::SourceLines,
+            source_threads,
+            source_wrappers::{self, StepStack},
         },
         judge::{outcome::Run, stack_trace},
         model::{
-            plan::{Fault, FaultKind},
+            ids::Role,
+            plan::{Fault, FaultKind, Pause, TracedStep},
+            stack::Stack,
             step::{REJECTION, StepIndex},
         },
         project::operation_pair::OperationPair,
-        run::{actors::Conditions, runner::Runner},
+        run::{actors::Conditions, probe_cache::CodePath, runner::Runner},
     },
     engine::inconclusive::Fallible,
 };
@@ -30,61 +36,105 @@ const LOG_FILES: [&str; 3] = ["log/*.log", "storage/logs/*.log", "var/log/*.log"
 
 const LOG_MAX: u64 = 1 << 20;
 
-/// Replays the run for each of these steps.
+/// All jobs write the same log files, so only one at a time may inject an error.
+static SHARED_LOGS: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
+
 pub(super) async fn find(
     runner: &mut Runner<'_>,
     operations: &OperationPair<'_>,
     run: &Run,
     steps: &[StepIndex],
 ) -> Fallible<SourceLines> {
-    let mut lines = SourceLines { was_tried: !steps.is_empty(), ..SourceLines::default() };
-    for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
-        let step = &run.steps[*index];
-        let fault = Fault { step: traced.id, kind: FaultKind::Rejection };
-        let conditions = Conditions { fault: Some(fault), ..Conditions::default() };
-        let sizes = log_sizes();
-        let probe =
-            runner.probe(operations, &run.plan.prefix(traced.pauses_before), &conditions).await?;
-        let logs = probe
-            .logs
-            .iter()
-            .filter(|(slot, _)| slot.role() == step.role())
-            .map(|(_, log)| log.clone());
-        let streams = probe
-            .endings
-            .get(&step.role())
-            .into_iter()
-            .flat_map(|ending| [ending.stderr.clone(), ending.stdout.clone()]);
-        let files = log_sizes()
-            .into_keys()
-            .map(|path| appended(&path, sizes.get(&path).copied().unwrap_or_default()));
-        let bodies = probe
-            .exchanges_of(step.role())
-            .map(|exchange| String::from_utf8_lossy(&exchange.body).into_owned());
-        let traces = logs
-            .chain(streams)
-            .chain(files)
-            .chain(bodies)
-            .flat_map(|output| stack_trace::traces(&output, REJECTION));
-        let mut traces = traces
-            .map(|frames| frames.iter().filter_map(source_files::source_line).collect::<Vec<_>>());
-        if let Some(trace) = traces.find(|trace| !trace.is_empty()) {
-            let naming = trace
-                .iter()
-                .filter(|line| !line.is_package && names_table(line, &step.statement.tables));
-            lines.naming_table.extend(naming.map(|line| (traced.id.label, line.clone())));
-            lines.traces.push((traced.id, trace));
-        }
+    if steps.is_empty() {
+        return Ok(SourceLines::default());
     }
-    Ok(lines)
+    let mut stacks = sample(runner, operations, run).await?;
+    let mut wanted = Vec::new();
+    for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
+        wanted.push(traced.id);
+        if stacks.iter().any(|stack| stack.id == traced.id) {
+            continue;
+        }
+        let path = code_path(operations, run, traced.id);
+        let frames = match path.as_ref().and_then(|path| runner.probes.rejections.get(path)) {
+            Some(known) => known.clone(),
+            None => reject(runner, operations, run, traced).await?,
+        };
+        runner.probes.rejections.extend(path.map(|path| (path, frames.clone())));
+        let tables = run.steps[*index].statement.tables.clone();
+        stacks.extend(frames.map(|frames| StepStack { id: traced.id, tables, frames }));
+    }
+    Ok(source_wrappers::source_lines(&stacks, &wanted))
 }
 
-/// A model's name may lack the table's prefix and its plural.
-fn names_table(line: &SourceLine, tables: &BTreeSet<String>) -> bool {
-    let source = appended(Path::new(&line.file), 0);
-    let code = source.lines().nth((line.line as usize).saturating_sub(1)).unwrap_or_default();
-    let mut names = tables.iter().filter_map(|it| it.rsplit('_').next());
-    names.any(|it| code.to_lowercase().contains(it.trim_end_matches('s')))
+/// Replays the run once, and returns the stack of each step for which a hook has one.
+async fn sample(
+    runner: &mut Runner<'_>,
+    operations: &OperationPair<'_>,
+    run: &Run,
+) -> Fallible<Vec<StepStack>> {
+    let hooks = runner.testbed.commands.hooks.filter(|_| runner.probes.has_hook != Some(false));
+    let Some(hooks) = hooks else { return Ok(Vec::new()) };
+    let sampler = Rc::default();
+    let conditions = Conditions { sampler: Some(Rc::clone(&sampler)), ..Conditions::default() };
+    runner.reset(operations).await?;
+    let replay = runner.probe(operations, &run.plan, &conditions).await?;
+    let programs = Vec::from_iter(runner.testbed.processes.values().flatten());
+    let samples = sampler.take().finish(hooks, &programs).await;
+    // Without a server, each operation may be in another language.
+    if runner.project().serve.is_some() {
+        runner.probes.has_hook.get_or_insert(!samples.is_empty());
+    }
+    Ok(source_threads::stacks(&replay, samples))
+}
+
+/// `None` for a worker, whose jobs may come from either operation.
+fn code_path(operations: &OperationPair<'_>, run: &Run, step: Pause) -> Option<CodePath> {
+    let earlier = run.trace.iter().map(|(traced, _)| traced.id).take_while(|id| *id != step);
+    let own = earlier.filter(|id| id.actor == step.actor).chain([step]);
+    (step.actor != Role::Worker && run.fault.is_none()).then(|| CodePath {
+        operation: operations.get(step.actor).name.clone(),
+        buyer: operations.buyer(step.actor),
+        labels: own.map(|id| id.label).collect(),
+    })
+}
+
+/// Replays the run with an error for this step, and returns the stack that the application printed.
+async fn reject(
+    runner: &mut Runner<'_>,
+    operations: &OperationPair<'_>,
+    run: &Run,
+    step: &TracedStep,
+) -> Fallible<Option<Stack>> {
+    let role = step.id.actor;
+    let fault = Fault { step: step.id, kind: FaultKind::Rejection };
+    let conditions = Conditions { fault: Some(fault), ..Conditions::default() };
+    let mut plan = run.plan.prefix(step.pauses_before);
+    // The other operation would only run after the error.
+    if plan.pauses.is_empty() && role != Role::Worker && plan.order.first() == Some(&role) {
+        plan.order.retain(|other| *other != role.other());
+    }
+    // The reset comes first, because it shortens a log in a folder of `files`.
+    runner.reset(operations).await?;
+    let _exclusive = if log_sizes().is_empty() { None } else { Some(SHARED_LOGS.lock().await) };
+    let sizes = log_sizes();
+    let probe = runner.probe(operations, &plan, &conditions).await?;
+    let logs =
+        probe.logs.iter().filter(|(slot, _)| slot.role() == role).map(|(_, log)| log.clone());
+    let streams = probe
+        .endings
+        .get(&role)
+        .into_iter()
+        .flat_map(|ending| [ending.stderr.clone(), ending.stdout.clone()]);
+    let files = log_sizes()
+        .into_keys()
+        .map(|path| appended(&path, sizes.get(&path).copied().unwrap_or_default()));
+    let bodies = probe
+        .exchanges_of(role)
+        .map(|exchange| String::from_utf8_lossy(&exchange.body).into_owned());
+    let outputs = logs.chain(streams).chain(files).chain(bodies);
+    let mut traces = outputs.flat_map(|output| stack_trace::traces(&output, REJECTION));
+    Ok(traces.find(|frames| frames.iter().any(|frame| source_files::source_line(frame).is_some())))
 }
 
 fn log_sizes() -> BTreeMap<PathBuf, u64> {

@@ -13,11 +13,13 @@ use tokio::time::{self, Duration};
 
 use crate::{
     app::{
+        model::stack::HOOK_FOLDER,
         project::settings::Project,
         proxy::gate::Gate,
         testbed::{
             context::Context,
             environment::{Addresses, Environment, REMOVED},
+            hooks::Hooks,
             isolation,
             output_excerpt::excerpt,
         },
@@ -33,6 +35,9 @@ use crate::{
 
 /// Below the ephemeral ports, which any connection may take while the application starts.
 const APP_PORTS: std::ops::Range<u16> = 12_000..30_000;
+
+/// Rails and its configuration of Puma read this variable.
+const PIDFILE: &str = "PIDFILE";
 
 /// The ports of the applications, which Locklab itself polls.
 static GIVEN: Mutex<BTreeSet<u16>> = Mutex::new(BTreeSet::new());
@@ -50,12 +55,20 @@ pub(crate) struct Commands<'a> {
     pub project: &'a Project,
     pub environment: Environment,
     pub gate: Gate,
+    /// Has the pid files, which a killed server cannot remove itself.
+    pub pid_folder: Option<tempfile::TempDir>,
+    pub hooks: Option<&'a Hooks>,
 }
 
 impl Commands<'_> {
     pub(crate) fn spawn(&self, command: &[OsString], identity: &Identity) -> Fallible<Process> {
         let mut variables = self.environment.variables(identity.at, identity.buyer);
         variables.extend(identity.token.clone().map(|token| ("TOKEN".to_owned(), token)));
+        variables.extend(self.hooks.iter().flat_map(|hooks| hooks.variables.clone()));
+        if let Some(folder) = &self.pid_folder {
+            let file = folder.path().join(format!("{}.pid", identity.at.app.port()));
+            variables.push((PIDFILE.to_owned(), file.to_string_lossy().into_owned()));
+        }
         let gate = self.gate.clone();
         let on_exit = move || gate.notify();
         Process::spawn_without(command, &variables, &REMOVED, on_exit).map_err(|error| {
@@ -151,6 +164,10 @@ impl Commands<'_> {
                 .map(|it| format!("\n{it}.")),
         );
         text.extend(programs.iter().map(|(name, process)| self.output(name, process, 0)));
+        if text.contains(HOOK_FOLDER) {
+            text +=
+                "\nThat output names one of Locklab's hooks. If it is the cause, pass --no-hooks.";
+        }
         Inconclusive(text)
     }
 
@@ -236,4 +253,11 @@ pub(crate) fn reserve_port() -> Fallible<SocketAddr> {
         }
     }
     inconclusive("there is no free port for the application")
+}
+
+/// A temporary folder, if the command of the application or the worker asks for a pid file.
+pub(super) fn pid_folder(project: &Project) -> Fallible<Option<tempfile::TempDir>> {
+    let mut commands = project.serve.iter().chain(&project.worker);
+    let is_wanted = commands.any(|command| command.to_string_lossy().contains(PIDFILE));
+    Ok(is_wanted.then(|| tempfile::TempDir::with_prefix("locklab-pids-")).transpose()?)
 }

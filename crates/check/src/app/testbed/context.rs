@@ -1,7 +1,7 @@
 //! What every part of one check shares.
 
 use std::{
-    cell::{Cell, RefCell},
+    cell::{Cell, OnceCell, RefCell},
     collections::BTreeSet,
     net::SocketAddr,
 };
@@ -11,7 +11,7 @@ use tokio::time::{self, Instant};
 use crate::{
     app::{
         project::settings::Project,
-        testbed::{database::external::ExternalServer, files::Files},
+        testbed::{database::external::ExternalServer, files::Files, hooks::Hooks},
     },
     engine::inconclusive::{Fallible, inconclusive},
 };
@@ -24,6 +24,7 @@ pub(crate) struct Context<'a> {
     pub public_address: Option<SocketAddr>,
     /// The folders of `files`.
     pub files: RefCell<Files>,
+    hooks: OnceCell<Option<Hooks>>,
     progress: &'a dyn Fn(String),
     notice: &'a dyn Fn(&str),
     /// Why the seed is restored from a copy of the server, and not through the undo log.
@@ -47,6 +48,7 @@ impl<'a> Context<'a> {
             external: None,
             public_address: None,
             files: RefCell::default(),
+            hooks: OnceCell::new(),
             progress,
             notice,
             copy_reason: RefCell::default(),
@@ -55,6 +57,19 @@ impl<'a> Context<'a> {
             status: RefCell::default(),
             notified: RefCell::default(),
         }
+    }
+
+    /// Installs them on the first call. They need `/proc`, to find the sender of a statement.
+    pub(super) fn hooks(&self) -> Option<&Hooks> {
+        let install = || {
+            let installed =
+                (self.project.has_hooks && cfg!(target_os = "linux")).then(Hooks::install)?;
+            let warn = |error| {
+                self.notify(&format!("Findings may lack source lines, because the hooks cannot be installed: {error}. Set TMPDIR to another folder."));
+            };
+            installed.map_err(warn).ok()
+        };
+        self.hooks.get_or_init(install).as_ref()
     }
 
     /// Prints a line that stays, unlike the progress.

@@ -238,6 +238,20 @@ pub(super) fn absolute_path(variable: &str) -> Option<PathBuf> {
     env::var_os(variable).map(PathBuf::from).filter(|path| path.is_absolute())
 }
 
+/// A variable with the value that `extend` makes of the inherited one. `None` if only a `.env` file
+/// sets it, because most loaders would then ignore that file's value.
+pub(super) fn extended(
+    name: &str,
+    extend: impl FnOnce(Option<&str>) -> Option<String>,
+) -> Option<(String, String)> {
+    let value = match env::var_os(name) {
+        Some(inherited) => extend(Some(inherited.to_str()?)),
+        None if user_variables().any(|(_, own, _)| own == name) => None,
+        None => extend(None),
+    };
+    Some((name.to_owned(), value?))
+}
+
 /// Each variable with the file that sets it, if any. A later one overrides an earlier one.
 fn user_variables() -> impl Iterator<Item = (Option<&'static str>, String, String)> {
     let files = DOTENV_FILES.into_iter().flat_map(|file| {

@@ -30,7 +30,7 @@ use crate::{
         testbed::{
             app_startup,
             checkpoints::Checkpoints,
-            commands::{Commands, Identity, announcing_refusals, reserve_port},
+            commands::{Commands, Identity, announcing_refusals, pid_folder, reserve_port},
             context::Context,
             database::{
                 server::Server,
@@ -148,7 +148,13 @@ impl<'a> Testbed<'a> {
         }
         let mut testbed = Self {
             context,
-            commands: Commands { project, environment, gate: Gate::new(project.secrets.clone()) },
+            commands: Commands {
+                project,
+                environment,
+                hooks: context.hooks(),
+                pid_folder: pid_folder(project)?,
+                gate: Gate::new(project.secrets.clone()),
+            },
             stores: Vec::new(),
             redis,
             addresses: BTreeMap::new(),

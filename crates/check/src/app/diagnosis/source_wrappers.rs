@@ -1,0 +1,127 @@
+//! Removes the application's own query wrappers from the stacks of a run.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use crate::app::{
+    diagnosis::{source_files, source_lines::SourceLines},
+    model::{
+        plan::Pause,
+        stack::{Frame, Stack},
+    },
+    project::text_file,
+};
+
+pub(crate) struct StepStack {
+    pub id: Pause,
+    /// Those of its statement.
+    pub tables: BTreeSet<String>,
+    pub frames: Stack,
+}
+
+/// The lines of the `wanted` steps. The other stacks show which code is generic.
+pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLines {
+    let files = stacks.iter().flat_map(|stack| &stack.frames).map(|frame| (&frame.file, frame));
+    let mut files = BTreeMap::from_iter(files);
+    files.retain(|_, frame| source_files::source_line(frame).is_some());
+    let stacks = Vec::from_iter(stacks.iter().map(|stack| StepStack {
+        id: stack.id,
+        tables: stack.tables.clone(),
+        frames:
+            stack.frames.iter().filter(|frame| files.contains_key(&frame.file)).cloned().collect(),
+    }));
+    let wrappers = wrappers(&stacks);
+    let mut lines = SourceLines { was_tried: true, ..SourceLines::default() };
+    for StepStack { id, tables, frames } in stacks.iter().filter(|stack| wanted.contains(&stack.id))
+    {
+        // Another method of a query builder is generic too, even if only one statement has used it.
+        let is_generic = |frame: &Frame| {
+            let is_in_layer =
+                !tables.is_empty() && wrappers.iter().any(|(file, _)| *file == frame.file);
+            wrappers.contains(&(&frame.file, frame.line)) && !names_table(&code(frame), tables)
+                || is_in_layer && !names_table(&text_file::read(&frame.file), tables)
+        };
+        let skipped = frames.iter().position(|frame| !is_generic(frame)).unwrap_or_default();
+        let mut trace = Vec::new();
+        for frame in &frames[skipped..] {
+            let Some(line) = source_files::source_line(frame) else { continue };
+            if !line.is_package
+                && names_table(&code(&Frame { file: line.file.clone(), ..frame.clone() }), tables)
+            {
+                lines.naming_table.push((id.label, line.clone()));
+            }
+            trace.push(line);
+        }
+        lines.traces.extend((!trace.is_empty()).then_some((*id, trace)));
+    }
+    lines
+}
+
+/// The lines through which different callers reach different tables.
+fn wrappers(stacks: &[StepStack]) -> BTreeSet<(&str, u32)> {
+    let stacks = Vec::from_iter(stacks.iter().filter(|stack| !stack.tables.is_empty()));
+    let mut wrappers = BTreeSet::new();
+    for (index, one) in stacks.iter().enumerate() {
+        // One call may reach several tables, as a cascade does.
+        let same_call = stacks.iter().filter(|other| other.frames == one.frames);
+        let tables: BTreeSet<String> = same_call.flat_map(|stack| stack.tables.clone()).collect();
+        for other in stacks[index..].iter().filter(|other| other.tables.is_disjoint(&tables)) {
+            let shared =
+                one.frames.iter().zip(&other.frames).take_while(|(own, rival)| own == rival);
+            wrappers.extend(shared.map(|(frame, _)| (frame.file.as_str(), frame.line)));
+        }
+    }
+    wrappers
+}
+
+fn code(frame: &Frame) -> String {
+    let source = text_file::read(&frame.file);
+    source.lines().nth((frame.line as usize).saturating_sub(1)).unwrap_or_default().to_owned()
+}
+
+/// A model's name may lack the table's prefix and its plural.
+fn names_table(code: &str, tables: &BTreeSet<String>) -> bool {
+    let code = code.to_lowercase();
+    let mut names = tables.iter().filter_map(|table| table.rsplit('_').next());
+    names.any(|name| code.contains(name.trim_end_matches('s')))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::app::model::{ids::Role, statement::parsed::Label};
+
+    /// The first line of the first statement. Each has its table and its frames.
+    fn first_line(statements: &[(&str, &[(&str, u32)])]) -> String {
+        let frame = |(file, line): &(&str, u32)| Frame {
+            file: format!("/vendor/{file}"),
+            line: *line,
+            function: None,
+        };
+        let stacks =
+            Vec::from_iter(statements.iter().zip(0..).map(|((table, frames), label)| StepStack {
+                id: Pause { actor: Role::A, label: Label(label), occurrence: 0 },
+                tables: BTreeSet::from([(*table).to_owned()]),
+                frames: frames.iter().map(frame).collect(),
+            }));
+        let line = &source_lines(&stacks, &[stacks[0].id]).traces[0].1[0];
+        format!("{}:{}", line.file, line.line)
+    }
+
+    #[test]
+    fn a_query_builder_is_known_from_the_other_statements() {
+        let line = first_line(&[
+            ("orders", &[("db", 1), ("builder", 9), ("shop", 30)]),
+            ("users", &[("db", 1), ("builder", 5), ("shop", 10)]),
+            ("carts", &[("db", 1), ("builder", 5), ("shop", 20)]),
+        ]);
+        assert_eq!(line, "shop:30");
+    }
+
+    #[test]
+    fn a_cascade_is_no_wrapper() {
+        let [first, second] = [1, 2].map(|line| [("model", 7), ("view", line)]);
+        let statements =
+            [("orders", &first[..]), ("items", &first), ("orders", &second), ("items", &second)];
+        assert_eq!(first_line(&statements), "model:7");
+    }
+}

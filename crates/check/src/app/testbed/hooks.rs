@@ -1,0 +1,119 @@
+//! The hooks with which Python, Ruby and PHP write their stacks on a signal. They are loaded through
+//! the environment, so the user's project stays unchanged.
+
+use std::{
+    fs::{self, DirBuilder, File, Permissions},
+    io::{self, Read},
+    os::unix::fs::{DirBuilderExt, PermissionsExt},
+    path::Path,
+};
+
+use nix::{
+    sys::signal::{Signal, kill},
+    unistd::Pid,
+};
+use tempfile::TempDir;
+
+use crate::app::{
+    model::stack::{HOOK_FOLDER, StackDump},
+    testbed::environment,
+};
+
+/// A process without a hook ignores it, and servers leave it alone.
+const SIGNAL: Signal = Signal::SIGURG;
+const DUMP_MAX: u64 = 1 << 20;
+const FILES: [(&str, &str); 6] = [
+    ("sitecustomize.py", include_str!("hooks/sitecustomize.py")),
+    ("stacks.rb", include_str!("hooks/stacks.rb")),
+    ("stacks.php", include_str!("hooks/stacks.php")),
+    ("prepend.php", include_str!("hooks/prepend.php")),
+    ("router.php", include_str!("hooks/router.php")),
+    ("bin/php", include_str!("hooks/php.sh")),
+];
+
+/// Dropping it removes its files.
+pub(crate) struct Hooks {
+    folder: TempDir,
+    /// What loads them into a command.
+    pub(super) variables: Vec<(String, String)>,
+}
+
+impl Hooks {
+    pub(super) fn install() -> io::Result<Self> {
+        let folder = tempfile::Builder::new()
+            .prefix(HOOK_FOLDER)
+            .permissions(Permissions::from_mode(0o700))
+            .tempdir()?;
+        let root = fs::canonicalize(folder.path())?;
+        // The variables have no way to quote a separator.
+        let is_plain =
+            |path: &&str| !path.contains(|it: char| it.is_whitespace() || ":\"$\\".contains(it));
+        let path = root.to_str().filter(is_plain).ok_or_else(|| {
+            io::Error::other("the path of the temporary folder has a space or a special character")
+        })?;
+        DirBuilder::new().mode(0o700).create(root.join("stacks"))?;
+        fs::create_dir(root.join("bin"))?;
+        let ini = format!(
+            "locklab.auto_prepend_file = ${{auto_prepend_file}}\nauto_prepend_file = \"{path}/prepend.php\"\n"
+        );
+        // A command may switch to another user, and must still start.
+        let publish =
+            |name: &str| fs::set_permissions(root.join(name), Permissions::from_mode(0o755));
+        for (name, text) in FILES.into_iter().chain([("locklab.ini", ini.as_str())]) {
+            fs::write(root.join(name), text)?;
+            publish(name)?;
+        }
+        ["bin", "."].into_iter().try_for_each(publish)?;
+        Ok(Self { variables: variables(path), folder })
+    }
+
+    /// Whether the process has a handler for the signal.
+    pub(crate) fn is_handled(process: Pid) -> bool {
+        let status = fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
+        let mask = status.lines().find_map(|line| line.strip_prefix("SigCgt:"));
+        let mask = mask.and_then(|mask| u64::from_str_radix(mask.trim(), 16).ok());
+        mask.is_some_and(|mask| mask & (1 << (SIGNAL as u32 - 1)) != 0)
+    }
+
+    pub(crate) fn request_dump(process: Pid) {
+        // An error means that it has exited.
+        kill(process, SIGNAL).ok();
+    }
+
+    /// What the process has written since the last call.
+    pub(crate) fn take_dump(&self, process: Pid) -> Option<StackDump> {
+        let path = self.folder.path().join(format!("stacks/{process}"));
+        let mut bytes = Vec::new();
+        let length = File::open(&path).ok()?.take(DUMP_MAX).read_to_end(&mut bytes).ok()?;
+        fs::remove_file(path).ok()?;
+        // A part of the stacks may lack the one that matters.
+        ((length as u64) < DUMP_MAX).then(|| StackDump::parse(&String::from_utf8_lossy(&bytes)))
+    }
+}
+
+/// Each keeps the user's own value.
+fn variables(folder: &str) -> Vec<(String, String)> {
+    let joined = |parts: [&str; 2], separator: &str| {
+        Some(Vec::from_iter(parts.into_iter().filter(|part| !part.is_empty())).join(separator))
+    };
+    let variables = [
+        environment::extended("PYTHONPATH", |own| joined([folder, own.unwrap_or_default()], ":")),
+        environment::extended("RUBYOPT", |own| {
+            joined([&format!("-r{folder}/stacks.rb"), own.unwrap_or_default()], " ")
+        }),
+        // An empty entry stands for PHP's default folder.
+        environment::extended("PHP_INI_SCAN_DIR", |own| {
+            own.map_or_else(|| Some(format!(":{folder}")), |own| joined([own, folder], ":"))
+        }),
+        environment::extended("PATH", |own| {
+            let has_php =
+                |own: &&str| own.split(':').any(|entry| Path::new(entry).join("php").is_file());
+            Some(format!("{folder}/bin:{}", own.filter(has_php)?))
+        }),
+        // Node's default of 10 frames often ends within the ORM.
+        environment::extended("NODE_OPTIONS", |own| {
+            joined(["--stack-trace-limit=30", own.unwrap_or_default()], " ")
+        }),
+    ];
+    variables.into_iter().flatten().collect()
+}

@@ -1,0 +1,2 @@
+<?php
+$isOwn = true;

@@ -1,0 +1,139 @@
+//! Source lines from the hooks, under each server, and from an injected error.
+
+use std::{collections::BTreeSet, fs};
+
+use serde_json::Value;
+
+use crate::support::{
+    binary::list,
+    check_app_command::report,
+    repository,
+    temp_project::{COUNTER, TempProject},
+};
+
+const WSGIREF: &str = "--serve 'python shop.py'";
+const PUMA: &str = "--serve 'puma -b tcp://127.0.0.1:$PORT'";
+
+/// Checks a program of `tests/check-app/hooks/`, which needs the project's own hooks. Returns the
+/// marks of its lines, and for each execution its process id or `error`.
+async fn check(path: &str, flags: &str) -> (Vec<String>, BTreeSet<String>) {
+    let settings = format!("{COUNTER}operations.bonus.request = 'POST {path}'");
+    let project = TempProject::new(&[("locklab.toml", &settings)]);
+    let source = repository::root().join("tests/check-app/hooks");
+    let mut command = project.shell(&format!(
+        "cp -R '{}/.' . && exec locklab check-app --json --budget 12 {flags}",
+        source.display()
+    ));
+    command.env("PYTHONPATH", "own").env("RUBYOPT", "-r./own/own.rb");
+    command.env("PHP_INI_SCAN_DIR", ":own").env("OUTCOMES", "outcomes");
+    let (code, report) = report(command).await;
+    assert_eq!(code, 1, "{report:#}");
+    (marks(&project, &report), project.read("outcomes").lines().map(str::to_owned).collect())
+}
+
+/// The comments on the source lines of the first finding, each once.
+fn marks(project: &TempProject, report: &Value) -> Vec<String> {
+    let steps = list(&report["findings"][0], "conflict").iter();
+    let marks = steps.filter_map(|step| {
+        let source = list(step, "source").first()?;
+        let code = project.read(source["file"].as_str().unwrap());
+        let line = code.lines().nth(source["line"].as_u64().unwrap() as usize - 1).unwrap();
+        let statement = step["statement"].as_str().unwrap();
+        let mark = if statement.contains("SET ") { "write" } else { "read" };
+        assert!(line.ends_with(&format!("# {mark}")), "{statement}: {line}");
+        Some(mark.to_owned())
+    });
+    Vec::from_iter(marks.collect::<BTreeSet<_>>())
+}
+
+/// No execution has failed, and no process was replaced.
+async fn assert_undisturbed(path: &str, flags: &str) {
+    let (marks, outcomes) = check(path, flags).await;
+    assert_eq!(marks, ["read", "write"], "{flags}");
+    assert!(outcomes.len() == 2 && !outcomes.contains("error"), "{flags}: {outcomes:?}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_swallowed_error_hides_no_line_of_redis() {
+    assert_undisturbed("/cached_bonus", WSGIREF).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn several_jobs_without_isolation_get_their_lines() {
+    let (marks, _) = check("/bonus", &format!("{WSGIREF} --jobs 2 --no-isolate")).await;
+    assert_eq!(marks, ["read", "write"]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn no_hooks_leaves_the_variables_alone() {
+    let serve = r#"--serve 'test "$PYTHONPATH $RUBYOPT $PHP_INI_SCAN_DIR" = "own -r./own/own.rb :own" && python shop.py'"#;
+    let (marks, outcomes) = check("/bonus", &format!("{serve} --no-hooks")).await;
+    assert!(marks.is_empty() && outcomes.contains("error"), "{marks:?} {outcomes:?}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_log_that_is_restored_for_each_run_has_the_lines() {
+    let program = r#"import os, sys, psycopg
+sys.stderr = open("log/shop.log", "a")
+db = psycopg.connect(os.environ["DATABASE_URL"], autocommit=True)
+[n] = db.execute("SELECT n FROM counters").fetchone()  # read
+db.execute("UPDATE counters SET n = %s", [n + 1])  # write
+print("done " * 1000, file=sys.stderr)
+"#;
+    let settings = format!("{COUNTER}files = ['log']\noperations.bonus.run = 'python shop.py'");
+    let project = TempProject::new(&[("locklab.toml", &settings), ("shop.py", program)]);
+    fs::create_dir(project.path().join("log")).unwrap();
+    let state = tempfile::tempdir().unwrap();
+    let mut command = project.shell("exec locklab check-app --json --no-hooks --budget 2");
+    command.env("XDG_STATE_HOME", state.path());
+    let (_, report) = report(command).await;
+    assert_eq!(marks(&project, &report), ["read", "write"]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_gunicorn() {
+    for flags in ["", "--threads 4 --preload"] {
+        let serve = format!("--serve 'gunicorn -b 127.0.0.1:$PORT {flags} shop:wsgi'");
+        assert_undisturbed("/bonus", &serve).await;
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_uvicorn() {
+    for app in ["--lifespan off shop:asgi", "--interface wsgi shop:wsgi"] {
+        assert_undisturbed("/bonus", &format!("--serve 'uvicorn --port $PORT {app}'")).await;
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_celery() {
+    assert_undisturbed("/job", &format!("{WSGIREF} --worker 'celery -A jobs worker -c 1'")).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_puma() {
+    assert_undisturbed("/bonus", PUMA).await;
+    assert_undisturbed("/bonus", &PUMA.replace("puma", "puma --workers 1")).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_sidekiq() {
+    assert_undisturbed("/job", &format!("{PUMA} --worker 'sidekiq -r ./shop.rb'")).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_php_server() {
+    assert_undisturbed("/bonus", "--serve 'php -S 127.0.0.1:$PORT -t .'").await;
+    let router = "--serve 'IS_ROUTER=1 php -d memory_limit=1G -S 127.0.0.1:$PORT index.php'";
+    assert_undisturbed("/prepared_bonus", router).await;
+}
