@@ -20,6 +20,7 @@ async fn assert_race_and_fix(framework: &str) {
     let (code, output) = project.check("--only broken --budget 10").await;
     assert!(code == 1 && output.contains("accounts.balance"), "{output}");
     project.assert_passes("--only fixed --budget 10").await;
+    assert_eq!(run(project.shell("find . -name '*.pid'")).await, (0, String::new()));
 }
 
 #[tokio::test]

@@ -71,7 +71,9 @@ async fn flask_and_django_get_their_own_commands() {
             "site/settings.py",
             "# django.db.backends.postgresql\nD = {'ENGINE': 'django.db.backends.mysql'}",
         ),
-        ("site/celery.py", "app = Celery('site')"),
+        ("requirements.txt", "redis==5"),
+        ("site/redis.py", ""),
+        ("site/celery.py", "import redis\nfrom celery import Celery\napp = Celery('site')"),
     ];
     let keys = [
         MYSQL,
@@ -124,7 +126,9 @@ async fn rails_and_laravel_load_only_what_exists() {
     ];
     let start = "export DATABASE_URL=mysql2:${DATABASE_URL#*:} && ruby bin/rails";
     let setup = format!(r#"setup = "{start} db:migrate""#);
-    let serve = format!(r#"serve = "{start} server -b 127.0.0.1 -p $PORT -P tmp/$PORT.pid""#);
+    let serve = format!(
+        r#"serve = "{start} server -b 127.0.0.1 -p $PORT -P \"${{PIDFILE:-tmp/$PORT.pid}}\"""#
+    );
     assert_keys(&files, &[MYSQL, &setup, &serve]).await;
 
     let files = [
@@ -179,4 +183,40 @@ async fn a_malformed_package_file_is_named() {
         output.contains("api/package.json, which is not valid JSON: trailing comma at line 2"),
         "{output}"
     );
+}
+
+#[tokio::test]
+async fn a_node_server_gets_the_port() {
+    for (library, script, serve) in [
+        ("@sveltejs/kit", "vite dev", "npm start -- --host 127.0.0.1 --port $PORT"),
+        ("next", "next start", "npm start"),
+        ("next", "next start -p 3001", "npx -c 'next start -p $PORT'"),
+        (
+            "nuxt",
+            "wait --port 5432 && nuxt --port=80",
+            "npx -c 'wait --port 5432 && nuxt --port=$PORT'",
+        ),
+        ("express", "PORT=80 DB_PORT=1 node a.js", "npx -c 'PORT=$PORT DB_PORT=1 node a.js'"),
+        ("@sveltejs/kit", "vite build && node build", "npm start"),
+    ] {
+        let package = serde_json::json!({"scripts": {"start": script}, "dependencies": {library: "1", "pg": "8"}});
+        assert_keys(
+            &[("package.json", &package.to_string())],
+            &[POSTGRES, &format!("serve = {serve:?}")],
+        )
+        .await;
+    }
+}
+
+#[tokio::test]
+async fn laravel_is_served_through_its_router() {
+    let setup = r#"setup = "php artisan config:clear && php artisan migrate --force""#;
+    let packaged = "vendor/laravel/framework/src/Illuminate/Foundation/resources/server.php";
+    for (file, router) in
+        [("server.php", "server.php"), (packaged, packaged), ("composer.json", packaged)]
+    {
+        let files = [("artisan", ""), ("public/index.php", ""), (file, r#""laravel/framework""#)];
+        let serve = format!(r#"serve = "cd public && php -S 127.0.0.1:$PORT ../{router}""#);
+        assert_keys(&files, &[POSTGRES, setup, &serve]).await;
+    }
 }

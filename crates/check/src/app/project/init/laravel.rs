@@ -2,6 +2,8 @@
 
 use super::{backend::Backend, folder::Folder};
 
+const ROUTER: &str = "vendor/laravel/framework/src/Illuminate/Foundation/resources/server.php";
+
 pub(super) fn detect(folder: &Folder) -> Option<Backend> {
     folder.has("artisan").then_some(())?;
     let remark = "A cached configuration would use your real database, so the setup clears it.";
@@ -18,7 +20,7 @@ pub(super) fn detect(folder: &Folder) -> Option<Backend> {
             "php artisan config:clear".to_owned(),
             format!("php artisan migrate --force{seed}"),
         ],
-        serve: folder.has("public").then(|| "php -S 127.0.0.1:$PORT -t public".to_owned()),
+        serve: folder.has("public").then(|| serve(folder)),
         worker: (has_queue && folder.has("app/Jobs"))
             .then(|| "php artisan queue:work --sleep 1".to_owned()),
         ..Backend::new(
@@ -28,4 +30,14 @@ pub(super) fn detect(folder: &Folder) -> Option<Backend> {
             &["database/**/*.php", "bootstrap/cache/config.php"],
         )
     })
+}
+
+/// Without a router script, PHP before 8.4 answers 404 to a route that ends like a file.
+fn serve(folder: &Folder) -> String {
+    let awaits_install =
+        !folder.has("vendor") && folder.read("composer.json").contains("\"laravel/framework\"");
+    match folder.first(&["server.php", ROUTER]).or(awaits_install.then_some(ROUTER)) {
+        Some(router) => format!("cd public && php -S 127.0.0.1:$PORT ../{router}"),
+        None => "php -S 127.0.0.1:$PORT -t public".to_owned(),
+    }
 }

@@ -18,6 +18,9 @@ const FRONT_END_TOOLS: &str = "astro concurrently expo gatsby lerna ng parcel re
 const COMPILERS: &str = "esbuild rollup tsc tsup unbuild";
 const RUNTIMES: &str = "bun node nodemon tsx";
 
+/// Their servers do not read `PORT`, and may listen only on IPv6.
+const VITE_COMMANDS: [&str; 4] = ["vite", "vite:dev", "astro", "react-router"];
+
 struct Package(Value);
 
 impl Package {
@@ -50,6 +53,33 @@ fn npm((name, _): (&str, &str)) -> String {
     if name == "start" { "npm start".to_owned() } else { format!("npm run {name}") }
 }
 
+/// A command that runs this script with its server on `$PORT`.
+fn serve(script @ (_, text): (&str, &str)) -> String {
+    let mut last_command = text.rsplit(['&', ';']).next().unwrap_or_default().split(' ');
+    if last_command.any(|word| VITE_COMMANDS.contains(&word)) {
+        // The last of two equal flags counts.
+        return format!("{} -- --host 127.0.0.1 --port $PORT", npm(script));
+    }
+    match without_fixed_port(text) {
+        Some(text) => format!("npx -c {}", quoted(&text)),
+        None => npm(script),
+    }
+}
+
+/// Replaces the last port that a script sets, because earlier commands prepare for the server.
+fn without_fixed_port(script: &str) -> Option<String> {
+    let script = format!(" {script}");
+    let prefixes = [" -p ", " -p", " -p=", " --port ", " --port=", " PORT="];
+    let starts = prefixes.iter().flat_map(|prefix| script.match_indices(prefix));
+    let ports = starts.filter_map(|(at, prefix)| {
+        let start = at + prefix.len();
+        let port = script[start..].split([' ', ';', '&', '"', '\'']).next()?;
+        port.parse::<u16>().is_ok().then_some((start, start + port.len()))
+    });
+    let (start, end) = ports.max()?;
+    Some(format!("{}$PORT{}", &script[1..start], &script[end..]))
+}
+
 /// Why its `package.json` was skipped, if it was.
 pub(super) fn mistake(folder: &Folder) -> Option<String> {
     folder.has("package.json").then_some(())?;
@@ -79,7 +109,7 @@ pub(super) fn detect(folder: &Folder) -> Option<Backend> {
     let remark = "Pass DATABASE_URL and REDIS_URL to your clients, and listen on PORT.";
     let mut backend = Backend::new("Node", folder, remark, &[]);
     backend.serve =
-        start.map(npm).or_else(|| folder.has("server.js").then(|| "node server.js".to_owned()));
+        start.map(serve).or_else(|| folder.has("server.js").then(|| "node server.js".to_owned()));
     backend.confidence = match backend.serve {
         Some(_) if is_full_stack || has_database && has_server => Confidence::High,
         Some(_) if has_database || has_server => Confidence::Medium,

@@ -41,6 +41,11 @@ pub(super) fn libraries(folder: &Folder) -> String {
     text.join("\n").lines().filter(|line| !is_prose(line)).collect::<Vec<_>>().join("\n")
 }
 
+fn has_library(libraries: &str, name: &str) -> bool {
+    let mut names = libraries.split(|it: char| !it.is_alphanumeric() && !"-_./".contains(it));
+    names.any(|library| library.eq_ignore_ascii_case(name))
+}
+
 /// The interpreter that has the project's libraries. A workspace keeps it in a parent folder.
 fn python(folder: &Folder) -> String {
     let find = |name: &str| {
@@ -117,7 +122,8 @@ fn add_alembic(backend: &mut Backend) {
 fn celery(folder: &Folder) -> Option<String> {
     let entry = Entry::find(folder, "Celery").filter(|entry| !entry.is_factory)?;
     let (root, module) = entry.module(folder);
-    let root = if root.is_empty() { root } else { format!("PYTHONPATH={} ", quoted(&root)) };
+    let root =
+        if root.is_empty() { root } else { format!("PYTHONPATH={}:$PYTHONPATH ", quoted(&root)) };
     let target = quoted(&format!("{module}:{}", entry.name));
     Some(format!(
         "{root}{} -m celery -A {target} worker --pool solo -n worker$PORT",
@@ -168,10 +174,15 @@ impl Entry {
         let parent = Folder(
             folder.0.clone() + &parts[..last].iter().map(|it| format!("{it}/")).collect::<String>(),
         );
-        let imports_sibling = parent
-            .files(".py", 1)
-            .iter()
-            .any(|file| file.trim_end_matches(".py").split('/').next().is_some_and(imports));
+        // A file that is named after a library, such as `celery.py`, does not make its import a local one.
+        let libraries = libraries(folder);
+        let is_local = |name: &str| name != parts[last] && !has_library(&libraries, name);
+        let imports_sibling = parent.files(".py", 1).iter().any(|file| {
+            file.trim_end_matches(".py")
+                .split('/')
+                .next()
+                .is_some_and(|name| imports(name) && is_local(name))
+        });
         let is_package =
             |index: &usize| folder.has(&format!("{}/__init__.py", parts[..=*index].join("/")));
         let start = (0..last).find(|index| imports(parts[*index]));

@@ -16,7 +16,8 @@ pub(super) fn detect(folder: &Folder) -> Option<Backend> {
         let seed = if folder.has("db/seeds.rb") { " db:seed" } else { "" };
         backend.setup.push(format!("{rails} {task}{seed}"));
     }
-    backend.serve = Some(format!("{rails} server -b 127.0.0.1 -p $PORT -P tmp/$PORT.pid"));
+    backend.serve =
+        Some(format!("{rails} server -b 127.0.0.1 -p $PORT -P \"${{PIDFILE:-tmp/$PORT.pid}}\""));
     let gems = folder.code("Gemfile").replace('\'', "\"");
     let has_gem = |name: &str| gems.contains(&format!("\"{name}\""));
     // Rails takes the scheme of the URL as the name of its adapter.
