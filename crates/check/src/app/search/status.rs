@@ -12,7 +12,11 @@ use crate::app::{
 };
 
 /// About how many runs the source lines and the fix of a failure take.
-const FOLLOW_UP_RUNS: usize = 8;
+const FOLLOW_UP_RUNS: usize = 5;
+
+/// How many pairs of a kind an estimate needs, unless that is over half of them, and how many it uses.
+const SAMPLE_MIN: usize = 8;
+const SAMPLE_MAX: usize = 40;
 
 /// A smaller rise of the estimate is not shown: the figure stays until the estimate falls below it.
 const RISE_MIN: Duration = Duration::from_secs(30);
@@ -115,7 +119,7 @@ fn rounded(time: Duration) -> String {
     }
 }
 
-/// A pair that has not begun is expected to cost what those of its kind have.
+/// A pair that has not begun is expected to cost what the latest of its kind have.
 fn work_left(costs: &[Cost], failures: usize) -> Option<Duration> {
     let begun = || costs.iter().filter(|cost| cost.first_turn.is_some());
     let rate = |part: fn(&Cost) -> (Duration, usize)| {
@@ -127,7 +131,11 @@ fn work_left(costs: &[Cost], failures: usize) -> Option<Duration> {
         .or(rate(|cost| (cost.first_turn.unwrap_or_default() / 2, cost.first_schedules)))?;
     let rest = |cost: &Cost| schedule * cost.remaining as u32;
     let [same, mixed] = [false, true].map(|is_mixed| {
-        let kind = || begun().filter(|cost| cost.is_mixed == is_mixed);
+        let is_of_kind = |cost: &&Cost| cost.is_mixed == is_mixed;
+        let kind = || begun().filter(is_of_kind).rev().take(SAMPLE_MAX);
+        if kind().count() < SAMPLE_MIN.min(costs.iter().filter(is_of_kind).count() / 2) {
+            return None;
+        }
         let total =
             |cost: &Cost| cost.first_turn.unwrap_or_default() + cost.later_turns + rest(cost);
         kind().map(total).sum::<Duration>().checked_div(kind().count() as u32)
@@ -157,7 +165,18 @@ mod tests {
         assert_eq!(work_left(&[Cost::default()], 0), None);
         assert_eq!(work_left(&[begun.clone(), mixed.clone()], 0), Some(seconds(6 + 20)));
         let invalid = Cost { first_turn: Some(seconds(1)), ..mixed };
-        assert_eq!(work_left(&[begun, invalid, mixed], 1), Some(seconds(6 + 1 + 8)));
+        assert_eq!(work_left(&[begun, invalid, mixed], 1), Some(seconds(6 + 1 + 5)));
+    }
+
+    #[test]
+    fn one_pair_of_many_gives_no_estimate() {
+        let mut costs = vec![Cost::default(); 20];
+        costs[0] = Cost {
+            first_turn: Some(Duration::from_secs(9)),
+            first_schedules: 2,
+            ..Cost::default()
+        };
+        assert_eq!(work_left(&costs, 0), None);
     }
 
     #[test]
