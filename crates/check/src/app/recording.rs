@@ -3,10 +3,13 @@
 
 pub(crate) mod clients;
 mod fixtures;
+mod procedures;
 mod queue;
 pub(crate) mod recorder;
 mod relayed_request;
+mod request_fields;
 mod routes;
 pub(crate) mod row_use;
 pub(crate) mod saved_requests;
 pub(crate) mod selection;
+mod variants;

@@ -29,6 +29,7 @@ pub(crate) fn of(
     };
     Fingerprint {
         operations: operations.routes(),
+        former_operations: operations.former_routes(),
         verdict: harm.verdict,
         differences: subjects.collect(),
         statements: summaries(&diagnosis.conflicting_steps()),

@@ -13,7 +13,7 @@ pub(crate) struct WordList {
 }
 
 #[cfg(test)]
-pub(crate) const ALL: [WordList; 10] = [
+pub(crate) const ALL: [WordList; 12] = [
     SESSIONS,
     SESSION_COLUMNS,
     LOGINS,
@@ -24,6 +24,8 @@ pub(crate) const ALL: [WordList; 10] = [
     DELAY_QUEUES,
     STATIC_FILES,
     ROUTE_WORDS,
+    DISPATCH_FIELDS,
+    SCRIPTS,
 ];
 
 pub(crate) const SESSIONS: WordList = WordList {
@@ -68,6 +70,16 @@ pub(crate) const STATIC_FILES: WordList = WordList {
 pub(crate) const ROUTE_WORDS: WordList = WordList {
     words: "2fa i18n oauth2 s3",
     effect: "Such a segment of a path stays in the route, although it has a digit.",
+};
+
+pub(crate) const DISPATCH_FIELDS: WordList = WordList {
+    words: "action rest_route; act cmd command controller do func function handler intent method module op operation route task",
+    effect: "Such a field of a query or a body is a part of the route, also after an underscore. One of the second group is not if a statement has its value.",
+};
+
+pub(crate) const SCRIPTS: WordList = WordList {
+    words: "ashx asp aspx cfm cgi do jsp php pl",
+    effect: "After `/`, or a path with such an extension, each word of the query that no statement has is a part of the route.",
 };
 
 impl WordList {

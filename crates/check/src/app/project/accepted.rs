@@ -25,6 +25,8 @@ const HEADER: &str = "\
 pub(crate) struct Fingerprint {
     /// Empty for the command line's operation.
     pub operations: BTreeSet<String>,
+    /// What older entries have instead. An entry has none.
+    pub former_operations: Option<BTreeSet<String>>,
     pub verdict: Verdict,
     /// The tables, columns, keys and calls that differ.
     pub differences: BTreeSet<String>,
@@ -39,7 +41,9 @@ pub(crate) struct Fingerprint {
 impl Fingerprint {
     /// Whether `other` is this finding, and has not grown.
     pub(crate) fn covers(&self, other: &Self) -> bool {
-        (&self.operations, &self.error) == (&other.operations, &other.error)
+        (self.operations == other.operations
+            || other.former_operations.as_ref() == Some(&self.operations))
+            && self.error == other.error
             && self.verdict.includes(other.verdict)
             && other.differences.is_subset(&self.differences)
             && (other.statements == self.statements
@@ -115,6 +119,7 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
                 verdict,
                 differences,
                 statements,
+                former_operations: None,
                 alternatives: BTreeSet::new(),
                 error,
             },
@@ -183,6 +188,7 @@ mod tests {
             verdict: Verdict::Race,
             differences: set(differences),
             statements: set(statements),
+            former_operations: None,
             alternatives: BTreeSet::new(),
             error: None,
         }
@@ -211,6 +217,18 @@ mod tests {
         assert!(!entry.covers(&other));
         other.alternatives.insert(entry.statements.clone());
         assert!(entry.covers(&other));
+    }
+
+    #[test]
+    fn an_entry_with_a_former_route_covers_the_finding_and_a_new_one_only_its_own() {
+        let former = fingerprint(&["a.n"], &["UPDATE a"]);
+        let [pay, ship] = ["POST /api pay", "POST /api ship"].map(|route| Fingerprint {
+            operations: BTreeSet::from([route.to_owned()]),
+            former_operations: Some(former.operations.clone()),
+            ..former.clone()
+        });
+        assert!(former.covers(&pay) && former.covers(&ship));
+        assert!(!pay.covers(&ship));
     }
 
     #[test]

@@ -116,6 +116,14 @@ impl<'a> OperationPair<'a> {
             .collect()
     }
 
+    /// `None` unless the operations are recorded.
+    pub(crate) fn former_routes(&self) -> Option<BTreeSet<String>> {
+        self.operations
+            .iter()
+            .map(|operation| Some(operation.recorded()?.former_route.clone()))
+            .collect()
+    }
+
     /// For example, `A`, `pay (A)` or `worker 1`.
     pub(crate) fn title(&self, slot: Slot) -> String {
         match &self.get(slot.role()).name {

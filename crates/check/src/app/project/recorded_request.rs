@@ -15,6 +15,8 @@ pub(crate) struct CheckpointId(pub usize);
 pub(crate) struct RecordedRequest {
     /// For example, `POST /orders/*/pay`.
     pub route: String,
+    /// The route that older values of `--only` and older accepted entries have.
+    pub former_route: String,
     pub method: Method,
     pub uri: Uri,
     pub headers: HeaderMap,

@@ -42,7 +42,7 @@ pub(crate) struct RecordingSettings {
     /// Whether `locklab.toml` has operations, which a recording does not check.
     pub skips_operations: bool,
     /// Shared with the project.
-    secrets: Secrets,
+    pub secrets: Secrets,
 }
 
 impl RecordingSettings {

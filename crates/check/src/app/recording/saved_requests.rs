@@ -82,5 +82,6 @@ pub(crate) fn select(
             is_selected = selection.offer(observed, settings, |_| CheckpointId(index)).is_some();
         }
     }
+    selection.name_variants(&settings.only);
     Ok(selection)
 }

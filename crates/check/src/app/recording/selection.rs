@@ -14,11 +14,13 @@ use crate::app::{
     project::{
         ignored_data::Ignored,
         recorded_request::{self, CheckpointId, RecordedRequest},
+        secrets::Secrets,
         settings::RecordingSettings,
     },
     recording::{
         routes::Routes,
         row_use::{self, RowUse, SharingPair},
+        variants,
     },
     results::recording_summary::RecordingSummary,
     run::calibration::Calibration,
@@ -97,6 +99,7 @@ pub(crate) struct Selected {
     pub calibration: Calibration,
     pub tables: WrittenTables,
     signature: Signature,
+    traits: Vec<String>,
     row_use: RowUse,
 }
 
@@ -169,7 +172,7 @@ impl Selection {
         is_selected.then(|| {
             let replaced = self.remove_repeat(&signature, &observed.request);
             observed.request.checkpoint = keep_checkpoint(replaced);
-            self.add(signature, observed)
+            self.add(signature, observed, &settings.secrets)
         })
     }
 
@@ -206,12 +209,11 @@ impl Selection {
         );
 
         request.route.clone_from(&signature.0);
+        request.former_route = self.routes.former(request, &run.steps);
         self.routes.learn(request, &run.state.changes);
         let is_prompt = !*has_job && linger.is_zero();
         let is_wanted = only.is_empty()
-            || only.iter().any(|route| {
-                route.trim_end_matches(REPEAT_SUFFIX).split(" #").next() == Some(&request.route)
-            });
+            || only.iter().any(|name| has_route(request, name.split(" [").next().unwrap_or(name)));
         if !*writes {
             let has_room = self.effectless_routes.len() < LEFT_OUT_MAX;
             if is_wanted && has_room && !request.method.is_safe() && !request.is_refused {
@@ -246,23 +248,15 @@ impl Selection {
         false
     }
 
-    /// Returns its name, which has a number if its route was seen with other statements.
+    /// Returns its name so far.
     fn add(
         &mut self,
         signature: Signature,
         Observed { request, run, has_job, linger, row_use, .. }: Observed,
+        secrets: &Secrets,
     ) -> String {
-        let variants = self
-            .selected
-            .iter()
-            .map(|other| &other.request)
-            .filter(|other| other.route == request.route && !other.is_repeat);
         let first = self.alike(&signature, &request).first().map(|index| &self.selected[*index]);
-        let name = match (first, variants.count()) {
-            (Some(first), _) => format!("{}{REPEAT_SUFFIX}", first.name),
-            (None, 0) => request.route.clone(),
-            (None, count) => format!("{} #{}", request.route, count + 1),
-        };
+        let name = request.route.clone() + first.map_or("", |_| REPEAT_SUFFIX);
         let mut calibration = Calibration { must_watch: has_job, ..Calibration::default() };
         calibration.timing.linger = linger;
         // The recorder may not have waited for the later work of a repeat.
@@ -279,6 +273,7 @@ impl Selection {
         self.body_bytes += request.body.len();
         self.selected.push(Selected {
             name: name.clone(),
+            traits: variants::traits(&request, &run.steps, secrets),
             request,
             partner: None,
             calibration,
@@ -287,6 +282,38 @@ impl Selection {
             row_use,
         });
         name
+    }
+
+    /// Names the variants of each route once all are known, and keeps those that `only` selects.
+    pub(crate) fn name_variants(&mut self, only: &[String]) {
+        let mut routes: BTreeMap<&String, Vec<&Selected>> = BTreeMap::new();
+        for first in self.selected.iter().filter(|selected| !selected.request.is_repeat) {
+            routes.entry(&first.request.route).or_default().push(first);
+        }
+        let mut names = BTreeMap::new();
+        for (route, firsts) in routes {
+            let hash =
+                |first: &Selected| first.signature.1 ^ u64::from(first.request.is_incidental);
+            let variants =
+                Vec::from_iter(firsts.iter().map(|first| (&first.traits[..], hash(first))));
+            for (first, suffix) in firsts.iter().zip(variants::suffixes(&variants)) {
+                let indexes = self.alike(&first.signature, &first.request).into_iter();
+                names.extend(
+                    indexes.zip(["", REPEAT_SUFFIX].map(|last| format!("{route}{suffix}{last}"))),
+                );
+            }
+        }
+        for (index, name) in names {
+            self.selected[index].name = name;
+        }
+        let count = self.selected.len();
+        self.selected.retain(|Selected { name, request, .. }| {
+            let is_it = |wanted: &String| {
+                wanted.trim_end_matches(REPEAT_SUFFIX) == name.trim_end_matches(REPEAT_SUFFIX)
+            };
+            only.is_empty() || only.iter().any(|wanted| is_it(wanted) || has_route(request, wanted))
+        });
+        self.summary.filtered += count - self.selected.len();
     }
 
     /// Counts the other buyer's request. `is_wanted` is whether the one before it was selected.
@@ -299,6 +326,7 @@ impl Selection {
         settings.add_secrets(&request, is_wanted);
         self.summary.requests += 1;
         let route = self.routes.of(&request, &run.steps);
+        let former_route = self.routes.former(&request, &run.steps);
         self.routes.learn(&request, &run.state.changes);
         let Some(first) = self.selected.last_mut().filter(|_| is_wanted) else { return };
         if let Some(reason) = problem {
@@ -310,6 +338,7 @@ impl Selection {
         let RecordedRequest { status, is_refused, location, .. } = response.clone();
         first.partner = Some(RecordedRequest {
             route,
+            former_route,
             checkpoint: first.request.checkpoint,
             is_incidental: first.request.is_incidental,
             is_repeat: first.request.is_repeat,
@@ -368,6 +397,14 @@ impl Selection {
             self.signatures.keys().map(|(route, _)| route.clone()).collect::<BTreeSet<_>>(),
         )
     }
+}
+
+/// Whether a value of `--only` is the route of a request, its former route, or its procedure. Former
+/// names may end in a number.
+fn has_route(request: &RecordedRequest, name: &str) -> bool {
+    let route = name.trim_end_matches(REPEAT_SUFFIX).split(" #").next();
+    [Some(&*request.route), Some(&*request.former_route), request.route.split(' ').nth(2)]
+        .contains(&route)
 }
 
 pub(crate) struct WrittenTables {

@@ -64,6 +64,7 @@ impl<'a> Check<'a> {
         let mut selection =
             recorder::record(runner, settings, relay, address, &mut self.saved_requests).await?;
         runner.ignored.check(&runner.testbed.checkpoints.tables())?;
+        selection.name_variants(&settings.only);
         if selection.selected.is_empty() {
             return inconclusive(explain_empty(&selection, settings));
         }
