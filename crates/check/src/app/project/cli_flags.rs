@@ -111,7 +111,7 @@ pub struct CheckAppArgs {
     pub(crate) idempotent: bool,
 
     /// Check only these operations of locklab.toml, or these recorded routes, such as 'POST
-    /// /orders/*/pay'. Separate them by commas
+    /// /orders/*/pay' or 'POST /graphql refundOrder'. Separate them by commas
     #[arg(long, value_name = "NAMES", value_delimiter = ',')]
     pub(crate) only: Vec<String>,
 
@@ -143,7 +143,7 @@ pub struct CheckAppArgs {
     pub(crate) no_hooks: bool,
 
     /// Tables, columns or outside calls not to compare, separated by commas: an audit log, a view
-    /// counter, 'POST /metrics' or email
+    /// counter, '*.updated_at' in every table, 'POST /metrics' or email
     #[arg(long, value_name = "TABLE[.COLUMN]", value_delimiter = ',')]
     pub(crate) ignore: Vec<String>,
 

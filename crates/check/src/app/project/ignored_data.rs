@@ -57,7 +57,12 @@ impl Ignored {
     }
 
     pub(crate) fn has_column(&self, table: &str, column: &str) -> bool {
-        let name = format!("{table}.{column}");
+        self.has_member(table, column) || self.has_member("*", column)
+    }
+
+    /// Whether a member of an outside call is ignored. `*` stands only for tables.
+    pub(crate) fn has_member(&self, owner: &str, member: &str) -> bool {
+        let name = format!("{owner}.{member}");
         self.names.iter().any(|it| it.eq_ignore_ascii_case(&name))
     }
 
@@ -66,7 +71,7 @@ impl Ignored {
         self.heartbeats.contains(word)
             || self.background.contains(word)
             || self.late.contains(word)
-            || self.names.iter().any(|it| table::word(it) == word)
+            || self.names.iter().any(|it| !it.starts_with("*.") && table::word(it) == word)
     }
 
     /// Rejects a name that is no table, no column and no outside call.
@@ -74,6 +79,15 @@ impl Ignored {
         let find = |name: &str| tables.iter().find(|it| it.name.eq_ignore_ascii_case(name));
         let is_call = |name: &str| name.contains(" /") || name.split('.').next() == Some("email");
         for name in self.names.iter().filter(|it| find(it).is_none() && !is_call(it)) {
+            if let Some(column) = name.strip_prefix("*.") {
+                let mut columns = tables.iter().flat_map(|table| &table.columns);
+                if columns.any(|it| it.name.eq_ignore_ascii_case(column)) {
+                    continue;
+                }
+                return inconclusive(format!(
+                    "--ignore {name} names no column of any table. Spell the column as the database does"
+                ));
+            }
             let split = name.rsplit_once('.').and_then(|(table, it)| Some((find(table)?, it)));
             let Some((table, column)) = split else {
                 let known = list(tables.iter().map(|it| it.name.clone()).collect());
@@ -89,5 +103,23 @@ impl Ignored {
             }
         }
         Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_star_stands_for_every_table() {
+        let ignored = Ignored::new(&["*.updatedat".to_owned()], BTreeSet::new());
+        assert!(
+            ignored.has_column("orders", "updatedAt") && ignored.has_column("a.b", "updatedAt")
+        );
+        assert!(!ignored.has_column("orders", "total") && !ignored.has("orders"));
+        assert!(!ignored.has_member("POST /charges", "updatedAt"));
+        let check = |column| ignored.check(&[Arc::new(Table::with_key("orders", &["id", column]))]);
+        assert!(check("updatedAt").is_ok());
+        assert!(check("updated_at").is_err());
     }
 }

@@ -132,11 +132,11 @@ pub(crate) fn of_calls(calls: &[Call], ignored: &Ignored) -> Vec<Record> {
     let record = |(index, call): (usize, &Call)| {
         let source = if call.channel == Channel::Email { Source::Email } else { Source::Call };
         let members = call.content.as_object().into_iter().flatten();
-        let members = members.filter(|(name, _)| !ignored.has_column(&call.name, name));
+        let members = members.filter(|(name, _)| !ignored.has_member(&call.name, name));
         let mut fields: Map<String, Value> =
             members.map(|(name, value)| (name.clone(), normalized(value))).collect();
         let has_rival = calls.iter().filter(|other| overwrite_each_other(call, other)).count() > 1;
-        if has_rival && !ignored.has_column(&call.name, CALL_ORDER) {
+        if has_rival && !ignored.has_member(&call.name, CALL_ORDER) {
             let later: Vec<&Call> = calls[index + 1..]
                 .iter()
                 .filter(|later| overwrite_each_other(call, later))
