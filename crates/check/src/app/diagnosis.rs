@@ -4,6 +4,7 @@ pub(crate) mod analysis;
 pub(crate) mod anomalies;
 mod cycle;
 mod deadlock;
+mod difference_order;
 pub(crate) mod explanation;
 mod failed_run;
 mod failures;

@@ -5,23 +5,25 @@ use std::collections::BTreeSet;
 use crate::app::{
     diagnosis::{
         anomalies::{self, Anomaly},
+        difference_order,
         explanation::Explanation,
         failed_run::{self, FailedRun},
         ranking::{self, Cycle},
     },
     judge::{
         baseline::Baseline,
-        comparison::{
-            record::Source,
-            record_diff::{DiffKind, RecordDiff},
-        },
+        comparison::record_diff::RecordDiff,
         graph::{Dependency, Graph},
         harm::Harm,
-        impact::Impact,
         outcome::Run,
         timeline::Timeline,
     },
-    model::{ids::Slot, statement::sql_facts::Kind, step::StepIndex, table, verdict::Verdict},
+    model::{
+        ids::{Role, Slot},
+        statement::sql_facts::Kind,
+        step::StepIndex,
+        verdict::Verdict,
+    },
 };
 
 /// Without an anomaly, the most steps of each actor that are shown.
@@ -58,7 +60,8 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     let graph = Graph::new(&timeline, baseline);
     let conflicts = run.steps.iter().filter(|step| step.reply.conflict().is_some());
     let conflict_tables = &conflicts.filter_map(|step| step.statement.target.clone()).collect();
-    let failed = FailedRun { harm, timeline: &timeline, graph: &graph, conflict_tables };
+    let serial = Role::OPERATIONS.map(|first| baseline.starting_with(first));
+    let failed = FailedRun { harm, timeline: &timeline, graph: &graph, serial, conflict_tables };
     // A deadlock is a cycle of waits, and not of reads and writes.
     let has_cycles = !run.plan.pauses.is_empty() && harm.verdict != Verdict::Deadlock;
     let cycles = if has_cycles { ranking::cycles(failed) } else { Vec::new() };
@@ -71,18 +74,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
     steps.extend(cycle.iter().flat_map(|edge| [edge.from, edge.to]));
 
-    let tables: BTreeSet<&String> =
-        culprits.iter().flat_map(|step| &timeline[*step].statement.tables).collect();
-    let mut differences = harm.differences.clone();
-    differences.sort_by_key(|difference| {
-        (
-            Impact::of(difference),
-            difference.source == Source::Table,
-            // Several rows too many are more than the trace of one step.
-            !matches!(difference.kind, DiffKind::Extra { count, serial_count } if count > serial_count + 1),
-            !tables.contains(&table::word(&difference.name)),
-        )
-    });
+    let differences = difference_order::gravest_first(failed, &culprits);
     steps.extend(
         differences
             .first()

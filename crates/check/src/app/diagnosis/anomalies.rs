@@ -14,7 +14,6 @@ use crate::app::{
         ranking::Cycle,
         stale_read::{self, StaleRead},
     },
-    judge::timeline::Timeline,
     model::verdict::Verdict,
 };
 
@@ -95,7 +94,7 @@ pub(crate) enum Anomaly {
 enum Detector {
     /// A run with one of these verdicts.
     InRun(&'static [Verdict], fn(FailedRun<'_>) -> Option<Explanation>),
-    InDeadlock(fn(&Timeline<'_>, Waits) -> Option<Explanation>),
+    InDeadlock(fn(FailedRun<'_>, Waits) -> Option<Explanation>),
     InCycle(fn(FailedRun<'_>, Cycle) -> Option<Explanation>),
     /// A cycle that begins with a read that has missed a write.
     OfStaleRead(fn(StaleRead<'_>) -> Option<Explanation>),
@@ -151,7 +150,7 @@ pub(super) fn detect(run: FailedRun<'_>, cycle: Option<Cycle>) -> Option<(Anomal
     let explain = |detector: &Detector| match detector {
         InRun(verdicts, _) if !verdicts.contains(&run.harm.verdict) => None,
         InRun(_, detect) => detect(run),
-        InDeadlock(detect) => waits.iter().flatten().find_map(|waits| detect(run.timeline, *waits)),
+        InDeadlock(detect) => waits.iter().flatten().find_map(|waits| detect(run, *waits)),
         InCycle(detect) => detect(run, cycle?),
         OfStaleWrite(_) if stale?.write == stale?.read => None,
         OfStaleRead(detect) | OfStaleWrite(detect) => {

@@ -24,6 +24,7 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
     let follows_stale_read =
         out.kind == DependencyKind::ReadWrite && !run.graph.is_after_commit(&out);
     if back.kind != DependencyKind::WriteRead
+        || run.is_routine_refusal(back.to)
         || !follows_stale_read && run.harm.verdict != Verdict::Leftover
     {
         return None;
@@ -57,6 +58,10 @@ pub(super) fn handled_conflict(run: FailedRun<'_>, cycle: Cycle) -> Option<Expla
     };
     let harmful = later.clone().find(|later| run.is_harmful(*later));
     if let Some(repeat) = later.find(is_repeat) {
+        // The retry has then bypassed a check, and handled nothing.
+        if run.is_skipped_serially(repeat) {
+            return None;
+        }
         let cause = format!("{event}, and {victim} sent it again.");
         let culprits = [refused, harmful.unwrap_or(repeat)];
         return Some(
@@ -79,7 +84,15 @@ pub(super) fn unchecked_write(run: FailedRun<'_>, cycle: Cycle) -> Option<Explan
         && later.clone().any(|later| timeline[later].statement.target == statement.target);
     let next = later.clone().find(|later| run.is_harmful(*later)).or_else(|| later.next());
     let has_stopped = next.is_none() && (victim.is_worker() || reply.is_error());
-    if falls_back || has_stopped || timeline.has_failed(refused) {
+    // Stopping there would not undo a harm that was already done.
+    let is_done = |write: StepIndex| {
+        timeline.is_lasting(write)
+            && run.is_harmful(write)
+            && timeline.visible_at(write) < Some(timeline.time(refused))
+    };
+    let is_too_late =
+        timeline.before(refused).any(is_done) && !next.is_some_and(|next| run.is_harmful(next));
+    if falls_back || has_stopped || is_too_late || timeline.has_failed(refused) {
         return None;
     }
     let ending = if victim.is_worker() { "went on" } else { "went on and succeeded" };

@@ -53,7 +53,10 @@ fn held(
 }
 
 /// Each waits for what the other one locked first.
-pub(super) fn lock_order(timeline: &Timeline<'_>, cycle: Waits) -> Option<Explanation> {
+pub(super) fn lock_order(
+    FailedRun { timeline, .. }: FailedRun<'_>,
+    cycle: Waits,
+) -> Option<Explanation> {
     // A guard such as `AND stock >= 4` has another value in each.
     opposite_locks(timeline, cycle, |held, wanted| held == wanted)
         .or_else(|| opposite_locks(timeline, cycle, |held, wanted| held.first() == wanted.first()))
@@ -82,7 +85,10 @@ fn opposite_locks(
 }
 
 /// Both lock a row that does not exist, and then insert it.
-pub(super) fn gap_lock(timeline: &Timeline<'_>, cycle: Waits) -> Option<Explanation> {
+pub(super) fn gap_lock(
+    run @ FailedRun { timeline, .. }: FailedRun<'_>,
+    cycle: Waits,
+) -> Option<Explanation> {
     let [own, rival] = held(timeline, cycle, |lock, wanted| {
         let wanted = &timeline[wanted].statement;
         let lock = &timeline[lock];
@@ -95,13 +101,16 @@ pub(super) fn gap_lock(timeline: &Timeline<'_>, cycle: Waits) -> Option<Explanat
     let explanation = Explanation::new(
         "Both locked a row that does not exist. MySQL gives both a lock on that gap, and each blocks \
          the other's insert.",
-        Advice::Upsert,
+        if run.is_refused_serially(own) { Advice::InsertOrRefuse } else { Advice::Upsert },
     );
     Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
 }
 
 /// Both hold a shared lock on one row, and then want it exclusively.
-pub(super) fn lock_upgrade(timeline: &Timeline<'_>, cycle: Waits) -> Option<Explanation> {
+pub(super) fn lock_upgrade(
+    FailedRun { timeline, .. }: FailedRun<'_>,
+    cycle: Waits,
+) -> Option<Explanation> {
     let [victim, waiter] = cycle.map(|it| &timeline[it].statement);
     let is_one_row = victim.tables == waiter.tables && row(victim) == row(waiter);
     let only_table = victim.tables.first().filter(|_| victim.tables.len() == 1);

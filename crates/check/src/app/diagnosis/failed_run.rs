@@ -10,12 +10,14 @@ use crate::app::{
         },
         graph::Graph,
         harm::Harm,
+        outcome::Run,
         timeline::Timeline,
     },
     model::{
+        ids::Role,
         statement::sql_facts::Verb,
         step::{Step, StepIndex},
-        table,
+        table, word_lists,
     },
 };
 
@@ -24,11 +26,50 @@ pub(super) struct FailedRun<'a> {
     pub harm: &'a Harm,
     pub timeline: &'a Timeline<'a>,
     pub graph: &'a Graph<'a>,
+    /// The serial runs that start with A, and with B.
+    pub serial: [&'a Run; 2],
     /// The tables at which a statement failed with a conflict, as words of a statement.
     pub conflict_tables: &'a BTreeSet<String>,
 }
 
 impl FailedRun<'_> {
+    /// The serial run in which the operation of a step comes second. A worker has none.
+    fn as_second(&self, step: StepIndex) -> Option<&Run> {
+        let step = &self.timeline[step];
+        step.slot.is_operation().then(|| self.serial[usize::from(step.role() == Role::A)])
+    }
+
+    /// Whether the operation of a step is refused when it comes second.
+    pub(super) fn is_refused_serially(&self, step: StepIndex) -> bool {
+        self.as_second(step)
+            .is_some_and(|run| !run.outcome.succeeded.contains(&self.timeline[step].role()))
+    }
+
+    /// Whether its operation does not make this write when it comes second.
+    pub(super) fn is_skipped_serially(&self, write: StepIndex) -> bool {
+        let own = &self.timeline[write];
+        let is_same =
+            |step: &Step| step.statement.label() == own.statement.label() && step.has_effect();
+        self.as_second(write).is_some_and(|run| !run.steps_of(own.role()).any(is_same))
+    }
+
+    /// Whether a write that was turned down is so in a serial run too, where its operation goes on and
+    /// succeeds. It then tells of no conflict.
+    pub(super) fn is_routine_refusal(&self, write: StepIndex) -> bool {
+        let own = &self.timeline[write];
+        let goes_on = |run: &&Run| {
+            let mut steps = run.steps_of(own.role());
+            let twin = steps
+                .by_ref()
+                .filter(|step| step.statement.label() == own.statement.label())
+                .nth(self.timeline.occurrence(write));
+            twin.is_some_and(Step::is_turned_down)
+                && steps.any(Step::has_effect)
+                && run.outcome.succeeded.contains(&own.role())
+        };
+        own.is_turned_down() && self.serial.iter().any(goes_on)
+    }
+
     pub(super) fn harms_table(&self, table: &String) -> bool {
         let is_in_it =
             |diff: &RecordDiff| diff.source == Source::Table && table::word(&diff.name) == *table;
@@ -53,10 +94,14 @@ impl FailedRun<'_> {
 /// The writes that left a difference: the last one of a wrong value, or each actor's last one of a
 /// row or a call too many.
 pub(super) fn damaging_writes(timeline: &Timeline<'_>, difference: &RecordDiff) -> Vec<StepIndex> {
-    let candidates = timeline
-        .all()
-        .rev()
-        .filter(|step| writes(&timeline[*step], difference) && timeline.is_lasting(*step));
+    let mut candidates = Vec::from_iter(
+        timeline
+            .all()
+            .rev()
+            .filter(|step| writes(&timeline[*step], difference) && timeline.is_lasting(*step)),
+    );
+    candidates.sort_by_key(|step| writes_log_entry(&timeline[*step]));
+    let candidates = candidates.into_iter();
     if let DiffKind::Extra { .. } = difference.kind {
         let mut slots = BTreeSet::new();
         return candidates.filter(|step| slots.insert(timeline[*step].slot)).collect();
@@ -74,6 +119,16 @@ pub(super) fn damaging_writes(timeline: &Timeline<'_>, difference: &RecordDiff) 
             .all(|(_, value)| timeline[*step].statement.clauses.values.contains(value))
     };
     Vec::from_iter(candidates.clone().find(has_key).or(candidates.clone().next()))
+}
+
+/// One table may hold a log as well as the data. A type or a path then tells them apart.
+pub(super) fn marks_log_entry(value: &str) -> bool {
+    value.split('/').any(|word| word_lists::LOGS.has(word))
+}
+
+pub(super) fn writes_log_entry(step: &Step) -> bool {
+    step.statement.target.is_some()
+        && step.statement.clauses.values.iter().any(|value| marks_log_entry(value))
 }
 
 /// Whether a statement is of the kind that can have caused a difference.

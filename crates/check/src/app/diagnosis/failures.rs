@@ -5,7 +5,10 @@ use crate::app::{
         explanation::{Advice, Explanation},
         failed_run::FailedRun,
     },
-    judge::comparison::{record::Source, record_diff::DiffKind},
+    judge::{
+        comparison::{record::Source, record_diff::DiffKind},
+        graph::DependencyKind,
+    },
     model::{
         ids::{Role, Slot},
         statement::{
@@ -46,8 +49,14 @@ pub(super) fn partial_commit(run: FailedRun<'_>) -> Option<Explanation> {
     let committed = timeline.visible_at(write)?;
     let is_refusal =
         |it: &StepIndex| timeline[*it].is_void_write() || timeline[*it].reply.is_error();
-    let refusal =
-        timeline.after(write).find(|it| timeline.time(*it) > committed && is_refusal(it))?;
+    let is_failed_check = |step: &StepIndex| {
+        run.graph.edges.iter().any(|edge| {
+            (edge.kind, edge.to) == (DependencyKind::WriteRead, *step)
+                && run.graph.has_evidence(edge)
+        })
+    };
+    let mut later = timeline.after(write).filter(|step| timeline.time(*step) > committed);
+    let refusal = later.clone().find(is_refusal).or_else(|| later.find(is_failed_check))?;
     let is_unseen_request =
         timeline.run.exchanges.is_empty() && timeline[write].session != timeline[refusal].session;
     let advice = if timeline[write].statement.kind == Kind::Call {

@@ -6,7 +6,10 @@ use std::{
 };
 
 use crate::app::{
-    diagnosis::failed_run::{self, FailedRun},
+    diagnosis::{
+        difference_order,
+        failed_run::{self, FailedRun},
+    },
     judge::{
         comparison::record_diff::DiffKind,
         graph::{
@@ -18,8 +21,8 @@ use crate::app::{
     },
     model::{
         overlap::{Access, Overlap, overlap},
-        statement::sql_facts::Kind,
-        step::StepIndex,
+        statement::{reply::Reply, sql_facts::Kind},
+        step::{Step, StepIndex},
         word_lists,
     },
 };
@@ -54,8 +57,9 @@ impl Cycle {
     }
 }
 
-/// The greatest one explains the harm. The fields count in this order.
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+/// The fields count in this order. Users have accepted findings by the greatest cycle, so a new
+/// criterion belongs in [`Ranker::preference`].
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
     /// A cause comes before its effect.
     precedes_harm: bool,
@@ -112,8 +116,20 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
     let damage = extra.into_iter().flat_map(|diff| failed_run::damaging_writes(timeline, diff));
     let harmed_at =
         damage.filter_map(|write| timeline.visible_at(write)).max().unwrap_or(Time::MAX);
-    let ranker = Ranker { run, harmful, harmed_at };
+    let routine = timeline.all().filter(|step| run.is_routine_refusal(*step)).collect();
+    let misses = edges.iter().filter(|edge| {
+        edge.kind == ReadWrite && inserts_sought_row(&timeline[edge.to], &timeline[edge.from])
+    });
+    let lacking_row = misses.map(|edge| edge.from).collect();
+    let wrong_row = difference_order::gravest_first(run, &[])
+        .into_iter()
+        .next()
+        .filter(|diff| !matches!(diff.kind, DiffKind::Extra { .. }));
+    let damaging =
+        wrong_row.map(|diff| failed_run::damaging_writes(timeline, &diff)).unwrap_or_default();
+    let ranker = Ranker { run, harmful, routine, damaging, lacking_row, harmed_at };
     let mut ranked = Vec::new();
+    let mut preferred = None;
     for &out in &edges {
         let actors = [out.to, out.from].map(|step| timeline.actor(step));
         let backs = edges
@@ -128,19 +144,28 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
         for &back in backs {
             let shown =
                 Cycle { out, back: *rejection.filter(|_| back.from != out.to).unwrap_or(&back) };
-            ranked.extend(ranker.rank(Cycle { out, back }, is_direct).map(|rank| (rank, shown)));
+            let Some(rank) = ranker.rank(Cycle { out, back }, is_direct) else { continue };
+            ranked.push((rank, shown));
+            let preference = ranker.preference(rank, Cycle { out, back });
+            if preferred.as_ref().is_none_or(|(best, _)| preference >= *best) {
+                let is_routine = ranker.routine.contains(&shown.back.to);
+                preferred =
+                    Some((preference, if is_routine { Cycle { out, back } } else { shown }));
+            }
         }
     }
-    let best = ranked.iter().max_by_key(|(rank, _)| rank).map(|&(_, Cycle { out, back })| {
-        // Of two stale reads, the one that a write follows shows the mistake.
-        let is_acted_on = |read| timeline.after(read).any(|later| timeline[later].has_effect());
-        let is_reversed = back.kind == ReadWrite
-            && timeline[out.from].is_read()
-            && !is_acted_on(out.from)
-            && is_acted_on(back.from);
-        if is_reversed { Cycle { out: back, back: out } } else { Cycle { out, back } }
-    });
-    best.into_iter().chain(through_harm(ranked)).collect()
+    let greatest = ranked.iter().max_by_key(|(rank, _)| rank).map(|(_, cycle)| *cycle);
+    let best =
+        preferred.map(|(_, cycle)| cycle).into_iter().chain(greatest).map(|Cycle { out, back }| {
+            // Of two stale reads, the one that a write follows shows the mistake.
+            let is_acted_on = |read| timeline.after(read).any(|later| timeline[later].has_effect());
+            let is_reversed = back.kind == ReadWrite
+                && timeline[out.from].is_read()
+                && !is_acted_on(out.from)
+                && is_acted_on(back.from);
+            if is_reversed { Cycle { out: back, back: out } } else { Cycle { out, back } }
+        });
+    best.chain(through_harm(ranked)).collect()
 }
 
 /// Of the stale reads before one write, only the last counts. An accepted entry for an earlier one
@@ -161,14 +186,68 @@ fn through_harm(mut ranked: Vec<(Rank, Cycle)>) -> Vec<Cycle> {
     last.into_values().collect()
 }
 
+/// Whether a read found nothing, and `write` inserts into its main table, and not into a joined one.
+fn inserts_sought_row(write: &Step, read: &Step) -> bool {
+    matches!(read.reply, Reply::Rows { count: 0, .. })
+        && write.statement.is_insert()
+        && write.statement.target == read.statement.main_table
+}
+
 struct Ranker<'a> {
     run: FailedRun<'a>,
     harmful: BTreeSet<StepIndex>,
+    /// The writes that are turned down without concurrency too.
+    routine: BTreeSet<StepIndex>,
+    /// The write that left the gravest wrong row, unless that is one too many.
+    damaging: Vec<StepIndex>,
+    /// The reads that have missed the insert of the row that they looked for.
+    lacking_row: BTreeSet<StepIndex>,
     /// When there was a row or a call too many.
     harmed_at: Time,
 }
 
 impl Ranker<'_> {
+    /// The greatest one explains the harm.
+    fn preference(&self, rank: Rank, Cycle { out, back }: Cycle) -> impl Ord + use<> {
+        let [read, missed, earlier, last] =
+            Cycle { out, back }.steps().map(|step| &self.run.timeline[step]);
+        let is_routine =
+            self.routine.contains(&back.to) || self.is_bookkeeping(read) && read.is_turned_down();
+        let is_aside = [missed, last].into_iter().any(|step| self.is_bookkeeping(step));
+        let is_damaging = self.damaging.contains(&back.to) || last.is_turned_down();
+        // A read of the row itself shows more than a total, and can be locked.
+        let reads_row = read.statement.facts.aggregates.is_empty();
+        // A violated unique key is explained by a write to its own table, and explains no earlier harm.
+        let is_detour = self.lacking_row.contains(&out.from) && !inserts_sought_row(missed, read)
+            || last.reply.is_error()
+                && (last.statement.target != earlier.statement.target
+                    || self.run.timeline.time(back.to) > self.harmed_at);
+        let Rank { precedes_harm, relevance, is_decisive, form, certainty, position } = rank;
+        // The writes after the first one often only log it.
+        let (is_paused, [read_at, written_at], missed_at) = position;
+        let position = (is_paused, read_at, Reverse(written_at), missed_at);
+        (
+            precedes_harm,
+            !is_routine,
+            (relevance.has_evidence, relevance.is_direct, !is_aside, relevance.touches_harm),
+            !is_detour,
+            is_decisive,
+            form,
+            is_damaging,
+            certainty,
+            reads_row,
+            position,
+        )
+    }
+
+    /// Whether a step writes a log entry, or inserts a row that is often there already.
+    fn is_bookkeeping(&self, step: &Step) -> bool {
+        let mut routine = self.routine.iter().map(|other| &self.run.timeline[*other].statement);
+        failed_run::writes_log_entry(step)
+            || step.statement.is_insert()
+                && routine.any(|other| other.is_insert() && other.target == step.statement.target)
+    }
+
     /// `None` if nothing supports the cycle.
     fn rank(&self, cycle: Cycle, is_direct: bool) -> Option<Rank> {
         let Cycle { out, back } = cycle;

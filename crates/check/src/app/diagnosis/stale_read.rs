@@ -21,7 +21,7 @@ use crate::app::{
             sql_facts::{Aggregate, Kind, Verb},
             sql_tokenizer::Assignment,
         },
-        step::StepIndex,
+        step::{Step, StepIndex},
     },
 };
 
@@ -104,10 +104,17 @@ impl<'a> StaleRead<'a> {
 
     /// The reads that have missed the same write. Any of them may have supplied the old value.
     fn stale_reads(self) -> impl Iterator<Item = StepIndex> {
+        let returns_row = move |edge: &Dependency| {
+            let Step { statement, reply, .. } = &self.timeline[edge.from];
+            statement.facts.aggregates.is_empty()
+                && !matches!(reply, Reply::Rows { count: 0, .. })
+                && self.run.graph.has_evidence(edge) >= self.run.graph.has_evidence(&self.out)
+        };
         let is_alike = move |edge: &&Dependency| {
             edge.to == self.missed
                 && self.timeline.time(edge.from) < self.timeline.time(self.write)
                 && self.timeline[edge.from].is_read()
+                && (returns_row(edge) || !self.has_found_row())
                 && (edge.overlap == Overlap::Certain || self.run.graph.has_evidence(edge))
         };
         self.misses().filter(is_alike).map(|edge| edge.from).take(READS_MAX)
@@ -131,6 +138,16 @@ impl<'a> StaleRead<'a> {
         let is_shared = |column: &str| earlier.is_insert() || earlier.clauses.assigns(column);
         self.back.kind == DependencyKind::WriteWrite
             && later.clauses.assignments.iter().any(|it| !it.is_relative && is_shared(&it.column))
+    }
+
+    /// Whether the read has returned the row that the rival then changed, so that it could lock it.
+    fn has_found_row(self) -> bool {
+        let [reader, _, missed] = self.statements();
+        let updates_it =
+            !missed.clauses.assignments.is_empty() && self.out.overlap == Overlap::Certain;
+        matches!(self.timeline[self.read].reply, Reply::Rows { count: 1.., .. })
+            && reader.facts.aggregates.is_empty()
+            && (!missed.is_insert() || updates_it)
     }
 
     /// For example, "A had read orders before B changed it".
@@ -233,8 +250,13 @@ pub(super) fn stale_key(stale: StaleRead<'_>) -> Option<Explanation> {
 
 pub(super) fn overwriting_upsert(stale: StaleRead<'_>) -> Option<Explanation> {
     let [_, writer, _] = stale.statements();
-    (stale.overwrites() && writer.is_insert())
-        .then(|| stale.explain(stale.overwrite_cause(), Advice::ComputeInUpsert))
+    let advice = if stale.run.is_refused_serially(stale.write) {
+        Advice::InsertOrRefuse
+    } else {
+        Advice::ComputeInUpsert
+    };
+    (stale.overwrites() && writer.is_insert() && !stale.has_found_row())
+        .then(|| stale.explain(stale.overwrite_cause(), advice))
 }
 
 /// The victim stores a total of rows, to which the rival has added one.
@@ -264,8 +286,15 @@ pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
     let mut seen = BTreeSet::new();
     let mut columns = reader.clauses.equalities.clone();
     columns.retain(|column| seen.insert(column.clone()));
-    Some(if timeline[write].reply.conflict() == Some(Conflict::Constraint) {
-        stale.explain(cause, Advice::HandleViolation)
+    let is_retried = timeline.after(write).any(|later| {
+        timeline[later].statement.label() == writer.label() && timeline.is_lasting(later)
+    });
+    Some(if timeline[write].reply.conflict() == Some(Conflict::Constraint) && !is_retried {
+        let is_refused = stale.run.is_refused_serially(write);
+        stale.explain(
+            cause,
+            if is_refused { Advice::RefuseAfterViolation } else { Advice::HandleViolation },
+        )
     } else if writer.kind == Kind::Call {
         stale.explain(cause, Advice::InsertBeforeCall { table })
     } else if columns.is_empty() || reader.clauses.has_other_filter || reader.tables.len() > 1 {
@@ -281,7 +310,11 @@ pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, missed, back, victim, rival, .. } = stale;
     let [reader, writer, _] = stale.statements();
     let shared = overlap(Access::Write(&timeline[missed]), Access::Write(&timeline[back.to]));
-    if back.kind != DependencyKind::ReadWrite || shared >= Overlap::Possible {
+    let is_rewritten = stale.run.graph.edges.iter().any(|edge| {
+        (edge.kind, edge.overlap) == (DependencyKind::WriteWrite, Overlap::Certain)
+            && [edge.from, edge.to].contains(&missed)
+    });
+    if back.kind != DependencyKind::ReadWrite || shared >= Overlap::Possible || is_rewritten {
         return None;
     }
     let cause = format!(
@@ -323,7 +356,10 @@ fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {
     let [reader, writer, missed] = stale.statements();
     let last = cmp::max_by_key(write, back.to, |step| timeline.time(*step));
     let is_transaction = timeline.share_transaction(read, last);
-    let is_lockable = reader.facts.aggregates.is_empty() && !missed.is_insert();
+    let is_lockable = stale.has_found_row()
+        || reader.facts.aggregates.is_empty()
+            && !missed.is_insert()
+            && !matches!(timeline[read].reply, Reply::Rows { count: 0, .. });
     let locked = match stale.stale_reads().any(|other| other != read) {
         _ if !is_lockable => LockedRead::Additional,
         true => LockedRead::FirstOfSeveral,

@@ -51,6 +51,9 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         Advice::IdempotencyKey => {
             "Send an idempotency key that is the same in every attempt, such as the id of the order."
         }
+        Advice::InsertOrRefuse => {
+            "Let a unique key decide: use a plain `INSERT`, without a locking read before it, and refuse the request if it violates that key."
+        }
         Advice::LockAcrossWrites => {
             "Hold one lock across both writes, for example the row's lock in an open transaction."
         }
@@ -92,6 +95,9 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         }
         Advice::RecordEventId => {
             "Insert the id of the request or event under a unique constraint, in one transaction with the work, and stop if it exists."
+        }
+        Advice::RefuseAfterViolation => {
+            "Keep the constraint. Catch its violation, roll back, and refuse the request as you do when the check finds the row."
         }
         Advice::ReportFailure => {
             "If this write matters, report a failure after any database error except the duplicate key of an event that was already handled."

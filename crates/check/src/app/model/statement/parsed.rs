@@ -11,7 +11,7 @@ use crate::{
         footprint::Footprint,
         sql_facts::{
             Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
-            interior, keyword, releases_all_locks, target,
+            interior, keyword, main_table, releases_all_locks, target,
         },
         sql_tokenizer::{Clauses, Sql, Word, map_quoted},
     },
@@ -88,6 +88,8 @@ pub(crate) struct Statement {
     pub full_text: String,
     pub comment: Option<String>,
     pub tables: BTreeSet<String>,
+    /// The first table after `FROM`, to which any others are joined.
+    pub main_table: Option<String>,
     /// The table that it changes.
     pub target: Option<String>,
     pub clauses: Clauses,
@@ -139,6 +141,15 @@ impl Statement {
         }
     }
 
+    /// Its SQL, unless that was too long to keep.
+    pub(crate) fn queries(&self) -> Option<&[Query]> {
+        let source = match self.source.as_ref()? {
+            Source::Part(whole, _) => whole,
+            source => source,
+        };
+        if let Source::Sql(batch) = source { Some(batch) } else { None }
+    }
+
     /// Replaces the literals and the parameters in its texts for display, before those are shortened.
     /// Returns false if it has no SQL to do that with.
     pub(crate) fn map_displayed_values(
@@ -146,11 +157,7 @@ impl Statement {
         dialect: Dialect,
         map: impl Fn(&str) -> String,
     ) -> bool {
-        let source = match &self.source {
-            Some(Source::Part(whole, _)) => Some(&**whole),
-            source => source.as_ref(),
-        };
-        let Some(Source::Sql(batch)) = source else { return false };
+        let Some(batch) = self.queries() else { return false };
         let mapped = batch.iter().map(|(text, values)| {
             let values = values.iter().map(|value| map_quoted(value, &map));
             (Sql::parse(text, dialect).map_literals(&map), values.collect())
@@ -158,6 +165,7 @@ impl Statement {
         let mapped: Vec<Query> = mapped.collect();
         if mapped != *batch {
             let shown = Self::sql(&mapped, dialect, &Catalog::default());
+            self.source = shown.source;
             self.text = shown.text;
             self.compact_text = shown.compact_text;
             self.full_text = shown.full_text;
@@ -198,6 +206,7 @@ impl Statement {
             full_text: display(false),
             comment: parsed.iter().find_map(|it| it.comment).map(|it| shorten(it, 200)),
             tables: names.filter(|name| catalog.tables.contains(*name)).cloned().collect(),
+            main_table: parts.iter().find_map(|words| main_table(words, catalog)).cloned(),
             target: parts.iter().find_map(|words| target(words, catalog)).cloned(),
             clauses: main.map(|(sql, it)| sql.clauses(&it.1)).unwrap_or_default(),
             calls_compound_routine: parts

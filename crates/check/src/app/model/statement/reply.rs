@@ -104,7 +104,7 @@ impl Reply {
                 let named = columns.iter().zip(first).filter(|(name, _)| is_deciding(name));
                 let named: Vec<String> = named.map(|(name, it)| format!("{name}={it}")).collect();
                 let row = match named.len() {
-                    0 => format!("({})", shorten(&first.join(", "), VALUE_MAX)),
+                    0 => format!("({})", leading(first)),
                     _ => named.join(", "),
                 };
                 if *count == 1 { row } else { format!("{row} and {} more", count - 1) }
@@ -129,4 +129,15 @@ pub(crate) fn literal(bytes: &[u8]) -> String {
             format!("0x{digits}{}", if bytes.len() > 8 { "…" } else { "" })
         }
     }
+}
+
+/// The first values of a row, each of them whole.
+fn leading(row: &[String]) -> String {
+    let mut length = 0;
+    let fits = |value: &&String| {
+        length += value.chars().count() + ", ".len();
+        length <= VALUE_MAX
+    };
+    let count = row.iter().take_while(fits).count().max(1);
+    if count < row.len() { row[..count].join(", ") + ", …" } else { row.join(", ") }
 }

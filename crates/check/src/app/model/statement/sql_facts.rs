@@ -245,6 +245,11 @@ pub(super) fn target<'a>(words: &'a [Word], catalog: &Catalog) -> Option<&'a Str
     names.find(|name| catalog.tables.contains(*name) || catalog.indirect.contains(*name))
 }
 
+pub(super) fn main_table<'a>(words: &'a [Word], catalog: &Catalog) -> Option<&'a String> {
+    let sources = (1..words.len()).filter(|index| keyword(words, index - 1) == "from");
+    sources.map(|index| &words[index].name).find(|name| catalog.tables.contains(*name))
+}
+
 /// Whether a statement may use more than the tables that it names.
 pub(super) fn has_hidden_access(words: &[Word], catalog: &Catalog) -> bool {
     let is_plain = classify(words, catalog) < Kind::Write

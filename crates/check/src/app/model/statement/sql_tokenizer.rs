@@ -44,6 +44,13 @@ impl Token<'_> {
         self.kind != TokenKind::Literal && !self.is_quoted && self.text.eq_ignore_ascii_case(text)
     }
 
+    fn display<'a>(&'a self, parameters: &'a [String]) -> &'a str {
+        match self.kind {
+            TokenKind::Parameter(index) => parameters.get(index).map_or(self.text, String::as_str),
+            _ => self.text,
+        }
+    }
+
     /// The value of a literal, a number or a parameter, without quotes.
     fn value(&self, parameters: &[String]) -> Option<String> {
         let is_number = !self.is_quoted && self.text.starts_with(|it: char| it.is_ascii_digit());
@@ -67,6 +74,15 @@ pub(super) struct Word {
     pub may_be_keyword: bool,
     /// Whether a parenthesis follows.
     pub is_call: bool,
+}
+
+/// A token as a report shows it, with its value in place of a parameter.
+#[derive(Debug, Clone)]
+pub(crate) struct DisplayToken {
+    pub text: String,
+    pub is_value: bool,
+    pub is_quoted: bool,
+    pub follows_space: bool,
 }
 
 /// A column that an `UPDATE` sets, or an `INSERT` fills.
@@ -294,6 +310,16 @@ impl<'a> Sql<'a> {
         words.join(" ").to_lowercase()
     }
 
+    pub(crate) fn display_tokens(&self, values: &[String]) -> Vec<DisplayToken> {
+        let display = |token: &Token<'_>| DisplayToken {
+            text: token.display(values).to_owned(),
+            is_value: token.value(values).is_some(),
+            is_quoted: token.is_quoted,
+            follows_space: token.follows_space,
+        };
+        self.tokens.iter().map(display).collect()
+    }
+
     /// One line, with `values` in place of the parameters. The short form leaves out long lists of
     /// columns, and the tables that qualify columns.
     pub(crate) fn display(&self, values: &[String], is_short: bool) -> String {
@@ -311,11 +337,7 @@ impl<'a> Sql<'a> {
                 rest = &following[1..];
                 continue;
             }
-            let shown = match token.kind {
-                TokenKind::Parameter(index) => values.get(index).map_or(token.text, String::as_str),
-                _ => token.text,
-            };
-            text.extend(shown.chars().take(LINE_MAX));
+            text.extend(token.display(values).chars().take(LINE_MAX));
             rest = following;
             if is_short
                 && token.is("select")

@@ -55,8 +55,9 @@ impl Pattern {
             differences.push(difference(record, kind));
         }
         for item in items {
-            differences
-                .push(difference(&item.sample, self.unpaired(run, Some(item), None, matcher)));
+            let kind = self.unpaired(run, Some(item), None, matcher);
+            let updated = (kind == DiffKind::Kept).then(|| as_updated(&item.sample, run)).flatten();
+            differences.push(difference(updated.unwrap_or(&item.sample), kind));
         }
         differences.retain(|it| it.kind != DiffKind::Changed { cells: Vec::new() });
         differences
@@ -107,6 +108,14 @@ fn is_twin(item: &Item, record: &Record, matcher: &Matcher<'_>) -> bool {
         && key.all(|(name, shape)| {
             record.effect == Effect::Inserted || lenient.matches(shape, &record.fields[name])
         })
+}
+
+/// The key and the new values of a row of the seed, if the run has updated it.
+fn as_updated<'a>(seeded: &Record, run: Sample<'a>) -> Option<&'a Record> {
+    run.records.iter().find(|record| {
+        (&record.name, record.effect) == (&seeded.name, Effect::Updated)
+            && seeded.key.iter().all(|name| record.fields[name] == seeded.fields[name])
+    })
 }
 
 fn difference(record: &Record, kind: DiffKind) -> RecordDiff {
