@@ -1,5 +1,6 @@
 //! What a check has found and covered, derived from its runs. A report is made from this alone.
 
+mod cause;
 pub(crate) mod check_result;
 pub(crate) mod finding;
 pub(crate) mod pair_result;

@@ -13,7 +13,7 @@ use crate::app::{
         settings::Project,
     },
     results::{
-        finding::Finding, pair_result::PairResult, recording_summary::RecordingSummary,
+        cause, finding::Finding, pair_result::PairResult, recording_summary::RecordingSummary,
         testbed_facts::TestbedFacts,
     },
 };
@@ -97,12 +97,14 @@ impl CheckResult<'_> {
                 let names_its_error = other.harm.verdict == Verdict::Leftover
                     && Tier::of(&finding.harm) == Tier::Error;
                 other.severity == finding.severity
-                    && (is_same_run && names_its_error || other.has_cause_of(finding))
+                    && (is_same_run && names_its_error || cause::is_shared(other, finding))
             };
-            match causes.iter_mut().find(|cause| cause.iter().any(is_same)) {
-                Some(cause) => cause.push((place, finding)),
-                None => causes.push(vec![(place, finding)]),
-            }
+            // A finding may connect several groups.
+            let first =
+                causes.iter().position(|cause| cause.iter().any(is_same)).unwrap_or(causes.len());
+            let joined = causes.extract_if(first.., |cause| cause.iter().any(is_same)).flatten();
+            let cause = joined.chain([(place, finding)]).collect();
+            causes.insert(first, cause);
         }
         causes
     }
@@ -118,6 +120,7 @@ impl CheckResult<'_> {
         let is_outdated = |entry: &&AcceptedEntry| {
             let is_own = |operations: &OperationPair<'_>| {
                 operations.routes() == entry.fingerprint.operations
+                    || operations.former_routes().as_ref() == Some(&entry.fingerprint.operations)
             };
             let mut own =
                 self.pairs.iter().filter(|pair| is_own(&pair.baseline.operations)).peekable();

@@ -1,7 +1,5 @@
 //! A confirmed harm, with its run and its diagnosis.
 
-use std::collections::BTreeSet;
-
 use serde::{Deserialize, Serialize};
 
 use crate::app::{
@@ -9,7 +7,6 @@ use crate::app::{
         analysis::{self, Diagnosis},
         explanation::{Candidate, FixResult},
         fingerprint,
-        source_files::SourceLine,
         source_lines::SourceLines,
     },
     judge::{
@@ -19,10 +16,7 @@ use crate::app::{
         outcome::Run,
         suspects::Known,
     },
-    model::{
-        statement::parsed::Label,
-        verdict::{Severity, Verdict},
-    },
+    model::verdict::{Severity, Verdict},
     project::accepted::Fingerprint,
 };
 
@@ -49,38 +43,6 @@ impl Finding {
     pub(super) fn rank(&self) -> (Severity, Tier, Impact, Verdict) {
         let impact = Impact::of_harm(&self.harm, &self.run.outcome.succeeded);
         (self.severity, Tier::of(&self.harm), impact, self.harm.verdict)
-    }
-
-    /// Whether the same statements conflict in both. Equal statements on other lines are two causes.
-    pub(super) fn has_cause_of(&self, other: &Self) -> bool {
-        let [own, rival] = [self, other].map(|finding| {
-            let steps = finding.diagnosis.conflicting_steps().into_iter();
-            let line = |step| finding.follow_up.sources.of(&finding.run, step).into_iter().next();
-            steps
-                .map(|step| (finding.run.steps[step].statement.label(), line(step)))
-                .collect::<Vec<_>>()
-        });
-        let labels = |steps: &[(Label, Option<SourceLine>)]| {
-            steps.iter().map(|(label, _)| *label).collect::<BTreeSet<_>>()
-        };
-        let is_elsewhere = |(label, line): &(Label, Option<SourceLine>)| {
-            let mut lines =
-                rival.iter().filter(|(other, line)| other == label && line.is_some()).peekable();
-            line.is_some() && lines.peek().is_some() && lines.all(|(_, other)| other != line)
-        };
-        let is_explained =
-            self.diagnosis.explanation.is_some() && other.diagnosis.explanation.is_some();
-        // Without source lines, a common helper's statements say little about the cause.
-        let has_lines = own.iter().chain(&rival).any(|(_, line)| line.is_some());
-        let is_one_pair = self.fingerprint.operations == other.fingerprint.operations;
-        let [own_harm, rival_harm] = [self, other].map(|finding| {
-            BTreeSet::from_iter(finding.harm.differences.iter().map(|difference| &difference.name))
-        });
-        is_explained
-            && (has_lines || is_one_pair || own_harm == rival_harm)
-            && self.harm.verdict == other.harm.verdict
-            && labels(&own) == labels(&rival)
-            && !own.iter().any(is_elsewhere)
     }
 }
 
