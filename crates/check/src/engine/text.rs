@@ -13,21 +13,50 @@ pub(crate) fn shorten(text: &str, max: usize) -> String {
     short.into_iter().collect()
 }
 
-/// A text of at most `max` characters, without its middle.
+/// A text of at most `max` characters, without the words in its middle.
 pub(crate) fn elide(text: &str, max: usize) -> String {
-    let length = text.chars().count();
-    if length <= max {
+    let mut is_quoted = false;
+    let ends_word = |character: char| {
+        is_quoted ^= character == '\'';
+        !is_quoted && " ,&".contains(character)
+    };
+    if text.chars().count() <= max {
         return text.to_owned();
     }
-    let kept = max.saturating_sub(3);
-    let head: String = text.chars().take(kept - kept * 3 / 10).collect();
-    let tail: String = text.chars().skip(length - kept * 3 / 10).collect();
-    // A part of a word would read like another word.
-    let is_short = |part: &str| part.len() <= kept / 5;
-    let head = head.rsplit_once(' ').filter(|(_, part)| is_short(part)).map_or(&*head, |it| it.0);
-    let tail = tail.split_once(' ').filter(|(part, _)| is_short(part)).map_or(&*tail, |it| it.1);
-    // The text may already have an ellipsis there.
-    format!("{} … {}", head.trim_end_matches([' ', '…']), tail.trim_start_matches([' ', '…']))
+    without_middle(&Vec::from_iter(text.split_inclusive(ends_word)), max, " … ")
+}
+
+/// A value of at most `max` characters. It keeps whole words at both ends, as of a path.
+pub(crate) fn abbreviate(value: &str, max: usize) -> String {
+    if value.chars().count() <= max {
+        return value.to_owned();
+    }
+    without_middle(
+        &Vec::from_iter(value.split_inclusive(|it: char| !it.is_alphanumeric() && it != '_')),
+        max,
+        "…",
+    )
+}
+
+/// Only a text without any word that fits is cut inside one.
+fn without_middle(words: &[&str], max: usize, ellipsis: &str) -> String {
+    let fitting = |words: &mut dyn Iterator<Item = &&str>, room: usize| {
+        let rooms = words.scan(room, |room, word| {
+            room.checked_sub(word.chars().count()).map(|left| *room = left)
+        });
+        rooms.count()
+    };
+    let room = max.saturating_sub(ellipsis.chars().count());
+    // The end of a text that was cut before is no whole word.
+    let tail_room =
+        if words.last().is_some_and(|last| last.ends_with('…')) { 0 } else { room * 2 / 5 };
+    let tail = words[words.len() - fitting(&mut words.iter().rev(), tail_room)..].concat();
+    let head = words[..fitting(&mut words.iter(), room - tail.chars().count())].concat();
+    if !head.contains(char::is_alphanumeric) {
+        return shorten(&words.concat(), max);
+    }
+    let parts = [head.trim_end_matches([' ', '…']), ellipsis, tail.trim_start_matches([' ', '…'])];
+    parts.concat().trim_end().to_owned()
 }
 
 /// Joins the first few items, and counts the others.

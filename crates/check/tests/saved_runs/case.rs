@@ -11,6 +11,7 @@ use yaml_serde::Value as Yaml;
 pub const PROGRAMS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/check-app");
 const ACCEPTED: &str = "locklab-accepted.toml";
 const WIDTH: usize = 100;
+const NARROW_WIDTH: usize = 50;
 
 #[derive(Parser)]
 struct CommandLine {
@@ -29,6 +30,8 @@ pub struct Case {
 pub struct Report {
     pub json: Value,
     pub text: String,
+    /// For a terminal in which a few findings take as many lines as those of a real application.
+    pub narrow_text: String,
     /// The file of accepted findings after the check.
     pub accepted: String,
     /// The pairs of a recording, including those that got no run.
@@ -81,6 +84,8 @@ impl Case {
         Report {
             json,
             plan: plan.unwrap_or_default(),
+            narrow_text: anstream::adapter::strip_str(&report.text(NARROW_WIDTH, false))
+                .to_string(),
             text: anstream::adapter::strip_str(&report.text(WIDTH, false)).to_string(),
             accepted,
         }

@@ -31,6 +31,10 @@ fn assert_case(case: &Case) -> Report {
     if report.items("findings").len() > 0 {
         snapshot += &accepted_entries(case, &runs);
     }
+    if report.items("findings").len() > 3 {
+        assert!(report.narrow_text.lines().count() <= 120, "{name}:\n{}", report.narrow_text);
+        snapshot += &format!("\nin a narrow terminal:\n{}", report.narrow_text);
+    }
     let mut settings = insta::Settings::new();
     settings.set_snapshot_path(format!("{PROGRAMS}/snapshots"));
     settings.set_prepend_module_to_snapshot(false);

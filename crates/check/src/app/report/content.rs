@@ -1,5 +1,7 @@
 //! What a report says. `--json` prints it as it is.
 
+use std::collections::BTreeSet;
+
 use locklab_report::counted;
 use serde::Serialize;
 
@@ -14,6 +16,7 @@ use crate::{
             step::StepIndex,
             verdict::{Severity, Verdict},
         },
+        report::short_names::{self, ShortNames},
         results::recording_summary::{LeftOut, RecordingSummary},
     },
     engine::{flags::shell_words, text::list},
@@ -69,6 +72,25 @@ pub(super) struct OutdatedContent {
 }
 
 impl Content {
+    pub(super) fn short_names(&self) -> ShortNames {
+        ShortNames::of(self.pairs.iter().flat_map(|pair| pair.operations.iter().flatten()))
+    }
+
+    /// For example, "12 pairs: 3 failed, 9 passed".
+    pub(super) fn pair_counts(&self) -> String {
+        let results = [
+            (Conclusion::Fail, "failed"),
+            (Conclusion::Pass, "passed"),
+            (Conclusion::Inconclusive, "inconclusive"),
+            (Conclusion::Skipped, "skipped"),
+        ];
+        let counts = results.into_iter().filter_map(|(result, word)| {
+            let count = self.pairs.iter().filter(|pair| pair.result == result).count();
+            (count > 0).then(|| format!("{count} {word}"))
+        });
+        format!("{}: {}", counted(self.pairs.len() as u64, "pair", "pairs"), list(counts.collect()))
+    }
+
     /// What was recorded, checked, merged and left out, each with its heading.
     pub(super) fn recording_lines(&self) -> Vec<(&'static str, String)> {
         let Some(recording) = &self.recording else { return Vec::new() };
@@ -155,13 +177,22 @@ pub(super) struct FindingContent {
     pub pairs: Vec<[String; 2]>,
     /// The titles of the other findings with this cause, unless they say the same.
     pub other_harms: Vec<String>,
+    /// Their distinct summaries.
+    #[serde(skip)]
+    pub other_summaries: Vec<String>,
     /// The harm, in a sentence or two.
     pub title: String,
+    /// The gravest harm in a few words, without the names of the operations.
+    #[serde(skip)]
+    pub summary: String,
     pub differences: Vec<DifferenceContent>,
     /// The rows of `--invariant`, or what an operation printed when it failed.
     pub excerpts: Vec<Excerpt>,
     /// The heading of each column of the steps.
     pub actors: Vec<String>,
+    /// For each recorded operation, its route, if that says more than its request line.
+    #[serde(skip)]
+    pub routes: Vec<Option<String>>,
     /// The steps of the conflict.
     pub conflict: Vec<Line>,
     pub schedule: Vec<Line>,
@@ -205,11 +236,37 @@ impl FindingContent {
         self.replay.as_ref().map(|schedule| format!("--replay {schedule}")).or(only)
     }
 
-    /// The other pairs with this cause, as a sentence.
-    pub(super) fn other_pairs(&self) -> Option<String> {
-        let others: Vec<String> =
-            self.pairs.iter().skip(1).map(|names| names.join(" + ")).collect();
-        (!others.is_empty()).then(|| format!("The same statements conflict in {}.", list(others)))
+    /// One of the pairs with the same routes, in whichever order.
+    pub(super) fn distinct_pairs(&self) -> impl Iterator<Item = &[String; 2]> {
+        let mut seen = BTreeSet::new();
+        self.pairs.iter().filter(move |pair| {
+            seen.insert(BTreeSet::from_iter(pair.iter().map(|name| short_names::route(name))))
+        })
+    }
+
+    /// The other pairs with this cause, as a sentence that names at most `max` of them.
+    pub(super) fn other_pairs(&self, names: &ShortNames, max: usize) -> Option<String> {
+        let mut others = Vec::from_iter(self.distinct_pairs().skip(1).map(|pair| names.pair(pair)));
+        let more = others.split_off(others.len().min(max)).len();
+        others.extend((more > 0).then(|| format!("and {more} more")));
+        (!others.is_empty()).then(|| format!("The same cause: {}.", others.join(", ")))
+    }
+
+    /// The heading of a column: the actor, and its request if `lines` have only one.
+    pub(super) fn heading(&self, actor: usize, lines: &[Line]) -> String {
+        let route = self.routes.get(actor).and_then(Option::as_ref);
+        match route.or(only_request(actor, lines)) {
+            Some(request) => format!("{}: {request}", self.actors[actor]),
+            None => self.actors[actor].clone(),
+        }
+    }
+
+    /// The first step that the explanation blames, preferably one with a source line.
+    pub(super) fn culprit(&self) -> Option<&Line> {
+        self.conflict
+            .iter()
+            .filter(|line| line.is_culprit)
+            .min_by_key(|line| line.source.is_empty())
     }
 
     /// When it matters that both succeeded, although the data is right.
@@ -226,6 +283,8 @@ impl FindingContent {
 #[derive(Debug, Serialize)]
 pub(super) struct DifferenceContent {
     pub text: String,
+    #[serde(skip)]
+    pub summary: String,
     #[serde(flatten)]
     pub difference: RecordDiff,
 }
@@ -243,9 +302,12 @@ pub(super) struct Line {
     /// Locklab's own words, such as "paused", in place of a statement.
     pub remark: Option<String>,
     pub statement: Option<String>,
-    /// Without the columns that do not decide.
+    /// Ever shorter forms of the statement, if it is a part of the conflict.
     #[serde(skip)]
-    pub brief: String,
+    pub outlines: Vec<String>,
+    /// Whether the explanation blames it.
+    #[serde(skip)]
+    pub is_culprit: bool,
     pub result: Option<String>,
     pub request: Option<String>,
     /// The line that sent it. After one in a package comes the user's line that leads there.
@@ -257,6 +319,12 @@ pub(super) struct Line {
 }
 
 impl Line {
+    /// The longest outline of at most `max` characters, or else the shortest.
+    pub(super) fn outline(&self, max: usize) -> &str {
+        let fitting = self.outlines.iter().find(|outline| outline.chars().count() <= max);
+        fitting.or(self.outlines.last()).map_or("", String::as_str)
+    }
+
     /// For example, "shop/views.py:41 in buy".
     pub(super) fn origin(&self) -> Option<String> {
         let text = |it: &SourceLine| {
@@ -369,4 +437,10 @@ pub(super) struct Fact {
     pub text: String,
     /// Whether the text of a pass shows it without `--details`.
     pub is_notable: bool,
+}
+
+pub(super) fn only_request(actor: usize, lines: &[Line]) -> Option<&String> {
+    let mut requests =
+        lines.iter().filter(|line| line.actor == actor).filter_map(|line| line.request.as_ref());
+    requests.next().filter(|first| requests.all(|other| other == *first))
 }

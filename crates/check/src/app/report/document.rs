@@ -8,8 +8,8 @@ use crate::app::{
     project::settings::Project,
     report::{
         content::{Caveats, Conclusion, Content},
-        headline, html, json_parts, junit_and_annotations, masking, scope,
-        terminal::{self, Verbosity},
+        headline, html, json_parts, junit_and_annotations, masking, scope, terminal,
+        text_writer::Verbosity,
     },
     results::check_result::CheckResult,
 };

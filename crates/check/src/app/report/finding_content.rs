@@ -24,7 +24,7 @@ use crate::app::{
         verdict::{Severity, Verdict},
         word_lists,
     },
-    project::operation_pair::OperationPair,
+    project::{operation::Operation, operation_pair::OperationPair},
     report::{
         advice_text,
         content::{DependencyContent, FindingContent, Fix, FixStatus},
@@ -37,11 +37,13 @@ use crate::app::{
 const SOURCE_HINT: &str = "For source lines, make the application print the stack trace of an unexpected database error, \
     with the frames of your own code.";
 
+const SHORT_ID_MAX: usize = 12;
+
 pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> FindingContent {
     let finding = &masking::finding(finding, operations.project);
     let Finding { harm, run, diagnosis, follow_up: FollowUp { sources, .. }, .. } = finding;
     let differences = finding_title::differences(finding);
-    let transcript = Transcript::new(finding);
+    let transcript = Transcript::new(finding, operations.project.db);
     let explanation = diagnosis.explanation.as_ref();
     // No --ignore hides that other operations succeed than in any serial run.
     let can_ignore = harm.verdict != Verdict::LostEvent
@@ -66,9 +68,11 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         operations: operations.names(),
         pairs: Vec::from_iter(operations.names()),
         other_harms: Vec::new(),
+        other_summaries: Vec::new(),
         dependencies: diagnosis.cycle.iter().filter_map(dependency).collect(),
         is_notable: is_notable(finding),
         title: finding_title::title(finding, operations, &differences),
+        summary: finding_title::summary(finding, operations),
         differences,
         excerpts: if harm.verdict == Verdict::Order {
             Vec::new()
@@ -76,6 +80,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
             finding_title::evidence(run, operations)
         },
         actors: transcript.actors(operations),
+        routes: operations.iter().map(|(_, operation)| telling_route(operation)).collect(),
         conflict,
         schedule: transcript.schedule(),
         anomaly: diagnosis.anomaly,
@@ -93,6 +98,17 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         guide: guide(harm.verdict, diagnosis.anomaly, is_exclusive),
         is_fix_pending: finding.follow_up.is_fix_pending,
     }
+}
+
+/// `None` if the route only has `*` for a short id of the request line.
+fn telling_route(operation: &Operation) -> Option<String> {
+    let request = operation.recorded()?;
+    let line = request.line();
+    let parts = request.route.split('/').zip(line.split('/'));
+    let is_plain = parts
+        .into_iter()
+        .all(|(own, sent)| own == sent || own == "*" && sent.len() <= SHORT_ID_MAX);
+    (!is_plain).then(|| request.route.clone())
 }
 
 /// Two orders mostly leave different values for good reason, unless a status goes backwards.
@@ -186,10 +202,17 @@ fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<
             };
             let rest = if *left == 0 { "the others".to_owned() } else { format!("{left} more") };
             let passed = count(schedules);
+            // The advice would repeat this candidate, or an earlier one that its trial has refuted.
+            let is_open = explanation.candidates == [Candidate::Serializable];
+            let fix = if is_open {
+                format!("{advice} With `SERIALIZABLE`")
+            } else {
+                format!("{change}. With it")
+            };
             (
                 FixStatus::Likely,
                 format!(
-                    "{advice} With {change}, {passed} passed, including this one, and {rest} did not run.{loser}"
+                    "{fix}, {passed} passed, including this one, and {rest} did not run.{loser}"
                 ),
             )
         }

@@ -9,7 +9,6 @@ use crate::{
                 record::{CALL_ORDER, Source},
                 record_diff::{Cell, DiffKind, RecordDiff},
             },
-            impact,
             outcome::{Run, UnhandledError},
         },
         model::{
@@ -24,12 +23,14 @@ use crate::{
         },
         results::finding::Finding,
     },
-    engine::text::{list, shorten},
+    engine::text::{abbreviate, list, shorten},
 };
 
 /// The most characters of a value that are displayed, and how many precede its first difference.
 const VALUE_MAX: usize = 36;
 const LEAD: usize = 10;
+/// If two values of a row take more characters, only the first is named.
+const CELLS_MAX: usize = 120;
 const COLUMNS_MAX: usize = 3;
 const OUTPUT_LINES_MAX: usize = 40;
 
@@ -44,7 +45,11 @@ pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
     for difference in finding.diagnosis.differences.clone() {
         let text = describe(&difference, contrast);
         if !contents.iter().any(|it| it.text == text) {
-            contents.push(DifferenceContent { text, difference });
+            contents.push(DifferenceContent {
+                text,
+                summary: describe_briefly(&difference),
+                difference,
+            });
         }
     }
     contents
@@ -54,26 +59,12 @@ fn describe(difference: &RecordDiff, contrast: &str) -> String {
     let name = shorten(&difference.name, 60);
     let values = difference.row.iter().filter(|(_, it)| !it.is_empty()).take(COLUMNS_MAX);
     let row = values
-        .map(|(column, it)| format!("{column}={}", shorten(it, 20)))
+        .map(|(column, it)| format!("{column}={}", abbreviate(it, 20)))
         .collect::<Vec<_>>()
         .join(", ");
     match &difference.kind {
         DiffKind::Extra { count, serial_count } | DiffKind::Missing { count, serial_count } => {
-            let counted = |one, many| counted(*count as u64, one, many);
-            match difference.source {
-                Source::Call => format!(
-                    "{name} was called {}; {contrast}, {serial_count}",
-                    counted("time", "times")
-                ),
-                Source::Email => format!(
-                    "{} sent; {contrast}, {serial_count}",
-                    counted("email was", "emails were")
-                ),
-                _ => format!(
-                    "{name} has {}; {contrast}, {serial_count}",
-                    counted("new row", "new rows")
-                ),
-            }
+            format!("{}; {contrast}, {serial_count}", amount(difference, *count))
         }
         DiffKind::Deleted => format!("{name} lost its row ({row}); {contrast}, it stays"),
         DiffKind::Kept => format!("{name} still has its row ({row}); {contrast}, it is gone"),
@@ -88,33 +79,68 @@ fn describe(difference: &RecordDiff, contrast: &str) -> String {
                 let [value, serial] = excerpts(&cell.value, &cell.serial_value);
                 // Masks can make them equal.
                 let serial = if serial == value { "another value" } else { &serial };
-                let Cell { column, path, .. } = cell;
-                let place = match difference.source {
-                    Source::Table if row.is_empty() => format!("{name}.{column}{path}"),
-                    Source::Table => format!("{name}.{column}{path} ({row})"),
-                    Source::Reply if column == "body" && path.is_empty() => {
-                        format!("{name}'s reply")
-                    }
-                    Source::Reply => format!(
-                        "{}{path} in {name}'s reply",
-                        if path.is_empty() { column } else { "" }
-                    ),
-                    Source::Redis => format!("the Redis key {name}"),
-                    Source::Call | Source::Email => format!("{column}{path} of {name}"),
-                };
-                format!("{place} is {value}; {contrast}, {serial}")
+                format!("{} is {value}; {contrast}, {serial}", place(difference, cell, &row))
             };
-            let mut cells = cells.clone();
-            cells.sort_by_key(impact::is_bookkeeping);
-            let more = match cells.len() {
-                ..=2 => String::new(),
+            let texts = Vec::from_iter(cells.iter().take(2).map(cell));
+            let shown = if texts.concat().chars().count() > CELLS_MAX { 1 } else { texts.len() };
+            let more = match cells.len() - shown {
+                0 => String::new(),
                 count => format!(
                     ". {}",
-                    counted(count as u64 - 2, "more value differs", "more values differ")
+                    counted(count as u64, "more value differs", "more values differ")
                 ),
             };
-            cells.iter().take(2).map(cell).collect::<Vec<_>>().join(". ") + &more
+            texts[..shown].join(". ") + &more
         }
+    }
+}
+
+/// `row` is the key of a table's row, or empty.
+fn place(difference: &RecordDiff, Cell { column, path, .. }: &Cell, row: &str) -> String {
+    let name = shorten(&difference.name, 60);
+    match difference.source {
+        Source::Table if row.is_empty() => format!("{name}.{column}{path}"),
+        Source::Table => format!("{name}.{column}{path} ({row})"),
+        Source::Reply if column == "body" && path.is_empty() => format!("{name}'s reply"),
+        Source::Reply => {
+            format!("{}{path} in {name}'s reply", if path.is_empty() { column } else { "" })
+        }
+        Source::Redis => format!("the Redis key {name}"),
+        Source::Call | Source::Email => format!("{column}{path} of {name}"),
+    }
+}
+
+/// Without the row, and with one value at most.
+fn describe_briefly(difference: &RecordDiff) -> String {
+    let name = shorten(&difference.name, 60);
+    match &difference.kind {
+        DiffKind::Extra { count, serial_count } | DiffKind::Missing { count, serial_count } => {
+            format!("{}, not {serial_count}", amount(difference, *count))
+        }
+        DiffKind::Deleted => format!("{name} lost a row"),
+        DiffKind::Kept => format!("{name} keeps a row that should be gone"),
+        DiffKind::Changed { cells } => {
+            let Some(cell) = cells.iter().find(|cell| cell.column != CALL_ORDER) else {
+                return format!("the wrong call of {name} arrived last");
+            };
+            let place = place(difference, cell, "");
+            let [value, serial] = excerpts(&cell.value, &cell.serial_value);
+            if cell.is_present_time || value == serial || value.len() + serial.len() > VALUE_MAX {
+                format!("{place} differs")
+            } else {
+                format!("{place} is {value}, not {serial}")
+            }
+        }
+    }
+}
+
+fn amount(difference: &RecordDiff, count: usize) -> String {
+    let name = shorten(&difference.name, 60);
+    let counted = |one, many| counted(count as u64, one, many);
+    match difference.source {
+        Source::Call => format!("{name} was called {}", counted("time", "times")),
+        Source::Email => format!("{} sent", counted("email was", "emails were")),
+        _ => format!("{name} has {}", counted("new row", "new rows")),
     }
 }
 
@@ -122,7 +148,9 @@ fn describe(difference: &RecordDiff, contrast: &str) -> String {
 fn excerpts(one: &str, other: &str) -> [String; 2] {
     let shared = one.chars().zip(other.chars()).take_while(|(one, other)| one == other).count();
     let is_long = [one, other].iter().any(|it| it.chars().count() > VALUE_MAX);
-    let skipped = if is_long { shared.saturating_sub(LEAD) } else { 0 };
+    let lead = if is_long { shared.saturating_sub(LEAD) } else { 0 };
+    let mut before = one.chars().take(shared).skip(lead);
+    let skipped = lead + before.position(|it| lead == 0 || " /,".contains(it)).unwrap_or_default();
     [one, other].map(|value| {
         let rest: String = value.chars().skip(skipped).collect();
         let is_bare = value.parse::<f64>().is_ok()
@@ -140,10 +168,57 @@ pub(super) fn title(
     operations: &OperationPair<'_>,
     differences: &[DifferenceContent],
 ) -> String {
-    let Finding { harm, run, severity, .. } = finding;
+    let Finding { harm, severity, .. } = finding;
     let first = differences.first().map(|it| it.text.clone());
+    // The title of a pair begins with both routes, and the headings have their letters.
+    let has_routes = operations.project.recording.is_some() && !operations.has_one_operation();
+    let name = |role: Role| {
+        if has_routes { role.letter().to_owned() } else { operations.title(role.slot()) }
+    };
+    let (label, text) = describe_harm(finding, operations, first, &name);
+    let pair = operations.names().filter(|_| {
+        operations.is_retry
+            || !operations.has_one_operation()
+            || !text.contains(" (A)") && !text.contains(" (B)")
+    });
+    let pair = pair
+        .map(|[a, b]| if a == b { format!(" in {a}") } else { format!(" between {a} and {b}") })
+        .unwrap_or_default();
+    match severity {
+        Severity::Failure | Severity::Accepted => format!("{label}{pair}: {text}."),
+        Severity::Warning => format!("Warning ({}){pair}: {text}.", harm.verdict),
+        Severity::Note => format!("Note ({}){pair}: {text}.", harm.verdict),
+    }
+}
+
+/// What follows the names of the operations in a list of findings.
+pub(super) fn summary(finding: &Finding, operations: &OperationPair<'_>) -> String {
+    let Finding { harm, run, diagnosis, .. } = finding;
+    let name =
+        |role: Role| if operations.has_one_operation() { "one" } else { role.letter() }.to_owned();
+    let first = diagnosis.differences.first().map(describe_briefly);
+    let is_bypass = run.outcome.succeeded.len() > harm.serial_successes.len();
+    match (harm.verdict, first, run.outcome.errors.last_key_value()) {
+        (Verdict::Race, Some(first), _) if is_bypass => format!("{first}; both succeeded"),
+        (Verdict::Race | Verdict::DoubleDelete, None, _) if is_bypass => {
+            "both succeeded, but the data is right".to_owned()
+        }
+        (Verdict::Deadlock, ..) => "a deadlock".to_owned(),
+        (Verdict::Constraint, ..) => "one fails at a constraint".to_owned(),
+        (Verdict::Error, _, Some((role, error))) => format!("{} ended with {error}", name(*role)),
+        (_, first, _) => describe_harm(finding, operations, first, &name).1,
+    }
+}
+
+/// The name of the verdict, and what happened. `first` is the gravest difference.
+fn describe_harm(
+    Finding { harm, run, .. }: &Finding,
+    operations: &OperationPair<'_>,
+    first: Option<String>,
+    name: &dyn Fn(Role) -> String,
+) -> (&'static str, String) {
     let failed = Role::OPERATIONS.into_iter().find(|it| !run.outcome.succeeded.contains(it));
-    let name = |role: Option<Role>| role.map(|it| operations.title(it.slot())).unwrap_or_default();
+    let name = |role: Option<Role>| role.map(name).unwrap_or_default();
     let refused = Role::OPERATIONS.into_iter().find(|it| !harm.serial_successes.contains(it));
     let both = match operations.has_one_operation() {
         true => "both succeeded. Run one at a time, the second is refused".to_owned(),
@@ -155,7 +230,7 @@ pub(super) fn title(
         .get(&failed.unwrap_or(Role::A))
         .map(|error| format!(" with {error}"))
         .unwrap_or_default();
-    let (label, text) = match harm.verdict {
+    match harm.verdict {
         Verdict::Race | Verdict::LeaseExpired => {
             let label =
                 if harm.verdict == Verdict::Race { "Race" } else { "Race after a lock expired" };
@@ -240,19 +315,6 @@ pub(super) fn title(
         Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
         Verdict::Reply => ("Reply", first.unwrap_or_default()),
         Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),
-    };
-    let pair = operations.names().filter(|_| {
-        operations.is_retry
-            || !operations.has_one_operation()
-            || !text.contains(" (A)") && !text.contains(" (B)")
-    });
-    let pair = pair
-        .map(|[a, b]| if a == b { format!(" in {a}") } else { format!(" between {a} and {b}") })
-        .unwrap_or_default();
-    match severity {
-        Severity::Failure | Severity::Accepted => format!("{label}{pair}: {text}."),
-        Severity::Warning => format!("Warning ({}){pair}: {text}.", harm.verdict),
-        Severity::Note => format!("Note ({}){pair}: {text}.", harm.verdict),
     }
 }
 

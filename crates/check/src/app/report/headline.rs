@@ -21,7 +21,7 @@ use crate::app::{
             AcceptedContent, Caveats, Conclusion, Content, Counts, FindingContent, OutdatedContent,
             PairContent, Tally,
         },
-        finding_content, finding_title, gaps_and_excuses, scope,
+        finding_content, finding_title, gaps_and_excuses, masking, scope,
     },
     results::{
         check_result::{CheckResult, Place},
@@ -144,6 +144,11 @@ fn merged(check: &CheckResult<'_>, cause: &[(Place, &Finding)]) -> FindingConten
         if is_other_pair && !finding.harm.subjects().is_subset(&subjects) {
             subjects.extend(finding.harm.subjects());
             content.other_harms.push(finding_title::headline(finding, operations(place)));
+            let masked = masking::harm(finding, &check.project.secrets);
+            let summary = finding_title::summary(&masked, operations(place));
+            if summary != content.summary && !content.other_summaries.contains(&summary) {
+                content.other_summaries.push(summary);
+            }
         }
     }
     content

@@ -9,16 +9,21 @@ use crate::{
     app::{
         judge::comparison::record_diff::DiffKind,
         model::verdict::Severity,
-        report::content::{Conclusion, Content, DifferenceContent, FindingContent, Line},
+        report::{
+            content::{Conclusion, Content, DifferenceContent, FindingContent, Line, only_request},
+            overview,
+            short_names::ShortNames,
+        },
     },
-    engine::flags::shell_words,
+    engine::{flags::shell_words, text::elide},
 };
 
-/// With more findings, the page begins with a list of them.
-const LISTED_FROM: usize = 2;
+/// A longer statement of a conflict is shortened.
+const STATEMENT_MAX: usize = 220;
 
 pub(super) fn render(content: &Content) -> Markup {
     let (first, rest) = content.headline.split_once(". ").unwrap_or((&content.headline, ""));
+    let names = content.short_names();
     let (class, label) = match content.result {
         Conclusion::Pass => ("pill right", "PASS"),
         _ => ("pill not-passed", "INCONCLUSIVE"),
@@ -33,8 +38,8 @@ pub(super) fn render(content: &Content) -> Markup {
                 @if let Some(reason) = &content.reason { pre.output { (reason) } }
             }
         }
-        @if content.findings.len() > LISTED_FROM { (overview(content)) }
-        @for (index, it) in content.findings.iter().enumerate() { (finding(it, index + 1)) }
+        @if content.findings.len() >= overview::LISTED_MIN { (overview(content, &names)) }
+        @for (index, it) in content.findings.iter().enumerate() { (finding(it, index + 1, &names)) }
         @if content.accepted_lines().next().is_some() {
             section.part.panel {
                 h2 { "Accepted findings" }
@@ -64,20 +69,24 @@ pub(super) fn render(content: &Content) -> Markup {
     }
 }
 
-fn overview(content: &Content) -> Markup {
+fn overview(content: &Content, names: &ShortNames) -> Markup {
     html! {
         section.part.panel {
             h2 { "Findings" }
+            p { (overview::heading(content.findings.iter())) }
             ol.overview {
                 @for (index, finding) in content.findings.iter().enumerate() {
-                    li { code { (finding.tier) } " " a href={ "#finding-" (index + 1) } { (finding.title) } }
+                    li {
+                        a href={ "#finding-" (index + 1) } { (overview::entry(finding, names)) }
+                        @if let Some(origin) = finding.culprit().and_then(Line::origin) { span.source { (origin) } }
+                    }
                 }
             }
         }
     }
 }
 
-fn finding(finding: &FindingContent, number: usize) -> Markup {
+fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Markup {
     let (class, label) = match finding.severity {
         Severity::Failure => ("pill wrong", "FAIL"),
         Severity::Warning => ("pill not-passed", "WARNING"),
@@ -85,13 +94,13 @@ fn finding(finding: &FindingContent, number: usize) -> Markup {
     };
     html! {
         section.panel.answer-card.finding id={ "finding-" (number) } {
-            p.kicker { code { (finding.id) } " Tier: " (finding.tier) span class=(class) { (label) } }
+            p.kicker { (number) ". " code { (finding.id) } " Tier: " (finding.tier) span class=(class) { (label) } }
             h2 { (finding.title) }
             @if finding.differences.len() > 1 {
                 ul.differences { @for it in &finding.differences[1..] { li { (it.text) "." } } }
             }
             @if let Some(relevance) = finding.relevance() { p { (relevance) } }
-            @if let Some(pairs) = finding.other_pairs() { p { (pairs) } }
+            @if let Some(pairs) = finding.other_pairs(names, usize::MAX) { p { (pairs) } }
             @for title in &finding.other_harms { p { "Also: " (title) } }
             @if !finding.conflict.is_empty() { (steps(finding, &finding.conflict, false)) }
             @if let Some((anomaly, cause)) = finding.anomaly.zip(finding.cause.as_ref()) {
@@ -154,15 +163,15 @@ fn steps(finding: &FindingContent, lines: &[Line], is_whole: bool) -> Markup {
     let mut requests = vec![None; finding.actors.len()];
     html! {
         ol.steps style={ "--actors: " (actors.len()) } {
-            li.actors aria-hidden="true" { @for actor in &actors { span { (finding.actors[*actor]) } } }
+            li.actors aria-hidden="true" { @for actor in &actors { span { (finding.heading(*actor, lines)) } } }
             @for line in lines {
-                @let is_new = line.request.is_some() && std::mem::replace(&mut requests[line.actor], line.request.as_ref()) != line.request.as_ref();
+                @let is_new = line.request.is_some() && only_request(line.actor, lines).is_none() && std::mem::replace(&mut requests[line.actor], line.request.as_ref()) != line.request.as_ref();
                 li class={ "actor-" (column(line.actor)) } style={ "--column: " (column(line.actor)) } {
                     span.who { (finding.actors[line.actor]) }
                     @if let Some(request) = line.request.as_ref().filter(|_| is_new) { span.request { (request) } }
                     @if let Some(remark) = &line.remark { span.remark { "-- " (remark) } }
                     @else if is_whole { (line.statement.as_deref().unwrap_or_default()) }
-                    @else { (line.brief) }
+                    @else { (elide(line.outline(STATEMENT_MAX), 2 * STATEMENT_MAX)) }
                     @if let Some(result) = &line.result { " " b { span.arrow { "->" } " " (result) } }
                     @if let Some(origin) = line.origin() { span.source { (origin) } }
                 }
@@ -173,8 +182,8 @@ fn steps(finding: &FindingContent, lines: &[Line], is_whole: bool) -> Markup {
 
 fn pairs(content: &Content) -> Markup {
     html! {
-        section.part.panel {
-            h2 { "Pairs" }
+        details.fold open[content.recording.is_none()] {
+            summary { (content.pair_counts()) }
             div.wide {
                 table {
                     thead { tr { th scope="col" { "Pair" } th.number scope="col" { "Schedules" } th scope="col" { "Result" } } }

@@ -1,43 +1,36 @@
 //! Renders a report for a terminal. Only spaces make the layout, so it can be pasted into a ticket.
 
-use std::{collections::BTreeSet, ffi::OsString};
+use std::iter;
 
 use anstyle::{AnsiColor, Style};
 use locklab_report::{Report, counted};
-use textwrap::{Options, WordSeparator, WordSplitter, WrapAlgorithm};
 
-use crate::{
-    app::{
-        model::verdict::{Severity, Verdict},
-        report::content::{
-            Conclusion, Content, Excerpt, Fact, FindingContent, Line, PairContent, REFUSED,
-        },
-    },
-    engine::{
-        flags::shell_words,
-        text::{elide, shorten},
-    },
+use crate::app::report::{
+    content::{Conclusion, Content, Fact, FindingContent, REFUSED},
+    finding_text::FindingText,
+    overview,
+    short_names::ShortNames,
+    text_writer::{INDENT, Verbosity, Writer},
 };
 
 const WIDTH: std::ops::RangeInclusive<usize> = 40..=100;
-/// Without `--details`: the most differences after the first, and lines of a program's output.
-const DIFFERENCES_MAX: usize = 3;
-const EXCERPT_LINES_MAX: usize = 3;
-/// Any further finding gets only its title.
+/// Any further finding is only in the list.
 const FULL_MAX: usize = 3;
-const INDENT: usize = 2;
+/// A longer report becomes compact, and then prints fewer findings in full.
+const LINES_MAX: usize = 120;
+/// The lines that are reserved for a fix and the flag that replays it. The layout must not depend on
+/// the fixes, because the start of the text is printed while they are tried.
+const ADVICE_LINES: usize = 5;
+/// More pairs, and those of a recording, are only counted.
+const PAIRS_MAX: usize = 15;
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Verbosity {
-    Quiet,
-    Usual,
-    Details,
-}
-
-struct Writer {
-    text: String,
-    width: usize,
-    verbosity: Verbosity,
+#[derive(Clone, Copy)]
+struct Layout {
+    /// How many findings are printed in full.
+    full: usize,
+    is_compact: bool,
+    /// How many lines an entry of the list may take to have its source line.
+    entry_lines: usize,
 }
 
 /// The text ends before a fix that is still being tried.
@@ -47,108 +40,107 @@ pub(super) fn render(
     width: usize,
     verbosity: Verbosity,
 ) -> String {
-    let mut writer =
-        Writer { text: String::new(), width: width.clamp(*WIDTH.start(), *WIDTH.end()), verbosity };
+    let mut writer = Writer::new(width.clamp(*WIDTH.start(), *WIDTH.end()), verbosity);
     if content.result != Conclusion::Fail {
         let colour =
             if content.result == Conclusion::Pass { AnsiColor::Green } else { AnsiColor::Yellow };
         writer.paragraph(0, &content.headline, colour.on_default().bold());
-        writer.reason(content.reason.as_deref());
+        writer.reason(content);
     }
     let shows_all = verbosity == Verbosity::Details;
     let findings: Vec<&FindingContent> =
         content.findings.iter().filter(|finding| finding.is_notable || shows_all).collect();
-    let (full, brief) =
-        findings.split_at(if shows_all { findings.len() } else { findings.len().min(FULL_MAX) });
-    if !full.iter().all(|finding| writer.finding(finding)) {
-        return writer.text;
+    let names = &content.short_names();
+    let has_list = findings.len() >= overview::LISTED_MIN && verbosity != Verbosity::Quiet;
+    let hint =
+        findings.iter().take(FULL_MAX).find_map(|finding| finding.source_hint).filter(|_| has_list);
+    let used = writer.text.lines().count()
+        + writer.measure(|draft| draft.footer(content, report, hint))
+        + 1;
+    let Layout { full, is_compact, entry_lines } = match verbosity {
+        Verbosity::Usual if has_list => {
+            layout(&writer, &findings, names, LINES_MAX.saturating_sub(used))
+        }
+        _ => Layout { full: findings.len(), is_compact: false, entry_lines: 2 },
+    };
+    if has_list {
+        overview::write(&mut writer, &findings, names, full, entry_lines);
     }
-    writer.further_findings(brief);
-    writer.accepted(content);
-    if content.result == Conclusion::Fail && content.reason.is_some() {
-        writer.blank();
-        writer.paragraph(0, "Not everything was checked:", Style::new());
-        writer.reason(content.reason.as_deref());
-    }
-    if verbosity != Verbosity::Quiet {
-        writer.scope(content, report);
-        writer.pairs(content);
+    let mut texts = (1..=full).zip(findings).map(|(number, finding)| FindingText {
+        finding,
+        names,
+        number: has_list.then_some(number),
+        is_compact,
+    });
+    if texts.all(|text| text.write(&mut writer)) {
+        writer.footer(content, report, hint);
     }
     writer.text
 }
 
+/// The most generous layout in which the findings take at most `room` lines, or else the tightest.
+fn layout(
+    writer: &Writer,
+    findings: &[&FindingContent],
+    names: &ShortNames,
+    room: usize,
+) -> Layout {
+    let fits = |&Layout { full, is_compact, entry_lines }: &Layout| {
+        let lines = writer.measure(|draft| {
+            overview::write(draft, findings, names, full, entry_lines);
+            for (number, finding) in (1..=full).zip(findings) {
+                FindingText { finding, names, number: Some(number), is_compact }
+                    .write_evidence(draft);
+            }
+        });
+        lines + full * (ADVICE_LINES + usize::from(!is_compact)) <= room
+    };
+    let compact = |full, entry_lines| Layout { full, is_compact: true, entry_lines };
+    let generous = Layout { is_compact: false, ..compact(FULL_MAX, 2) };
+    let tighter = (1..=FULL_MAX).rev().flat_map(|full| [compact(full, 2), compact(full, 1)]);
+    iter::once(generous).chain(tighter).find(fits).unwrap_or(compact(1, 1))
+}
+
 /// One finding without colours, for a CI system.
 pub(super) fn render_finding(finding: &FindingContent) -> String {
-    let mut writer =
-        Writer { text: String::new(), width: *WIDTH.end(), verbosity: Verbosity::Usual };
-    writer.finding(finding);
+    let mut writer = Writer::new(*WIDTH.end(), Verbosity::Usual);
+    FindingText { finding, names: &ShortNames::default(), number: None, is_compact: false }
+        .write(&mut writer);
     anstream::adapter::strip_str(&writer.text).to_string()
 }
 
 impl Writer {
-    fn blank(&mut self) {
-        if !self.text.is_empty() && self.verbosity != Verbosity::Quiet {
-            self.text.push('\n');
+    /// Everything after the findings. `source_hint` is given once for a list of them.
+    fn footer(&mut self, content: &Content, report: &Report, source_hint: Option<&str>) {
+        source_hint.into_iter().for_each(|hint| self.paragraph(0, hint, Style::new()));
+        self.accepted(content);
+        if content.result == Conclusion::Fail && content.reason.is_some() {
+            self.blank();
+            self.paragraph(0, "Not everything was checked:", Style::new());
+            self.reason(content);
+        }
+        if self.verbosity != Verbosity::Quiet {
+            self.scope(content, report);
+            self.pairs(content);
         }
     }
 
-    fn paragraph(&mut self, indent: usize, text: &str, style: Style) {
-        self.wrapped(indent, indent, text, style);
-    }
-
-    /// Everything passes through here, because control characters could move the cursor.
-    fn wrapped(&mut self, indent: usize, hanging: usize, text: &str, style: Style) {
-        let indents = [indent, hanging].map(|it| " ".repeat(it));
-        let options = Options::new(self.width)
-            .initial_indent(&indents[0])
-            .subsequent_indent(&indents[1])
-            .word_separator(WordSeparator::AsciiSpace)
-            .word_splitter(WordSplitter::NoHyphenation)
-            .wrap_algorithm(WrapAlgorithm::FirstFit);
-        for line in textwrap::wrap(&text.replace(char::is_control, " "), options) {
-            self.text += &format!("{style}{}{style:#}\n", line.trim_end());
-        }
-    }
-
-    /// A line to be copied, which is never broken.
-    fn verbatim(&mut self, text: &str) {
-        self.text += &format!("{}\n", text.replace(char::is_control, " "));
-    }
-
-    fn reason(&mut self, reason: Option<&str>) {
-        for (number, line) in reason.into_iter().flat_map(str::lines).enumerate() {
+    /// It begins with a capital, unless its first word is the user's.
+    fn reason(&mut self, content: &Content) {
+        let reason = content.reason.as_deref().unwrap_or_default();
+        let word = reason.split([' ', ',']).next().unwrap_or_default();
+        let mut names = content.pairs.iter().flat_map(|pair| pair.operations.iter().flatten());
+        let is_prose =
+            word.chars().all(|it| it.is_ascii_lowercase()) && names.all(|name| name != word);
+        for (number, line) in reason.lines().enumerate() {
             let mut line = line.to_owned();
-            if let Some(first) = line.get_mut(..1).filter(|_| number == 0) {
+            if let Some(first) = line.get_mut(..1).filter(|_| number == 0 && is_prose) {
                 first.make_ascii_uppercase();
             }
             self.wrapped(
                 0,
                 if line.starts_with(' ') { 2 * INDENT } else { 0 },
                 &line,
-                Style::new(),
-            );
-        }
-    }
-
-    fn further_findings(&mut self, findings: &[&FindingContent]) {
-        if !findings.is_empty() && self.verbosity != Verbosity::Quiet {
-            self.blank();
-            let count = counted(findings.len() as u64, "more finding", "more findings");
-            self.paragraph(
-                0,
-                &format!("{count}, which --details and --html show in full:"),
-                Style::new().bold(),
-            );
-        }
-        for finding in findings {
-            let place = finding
-                .location()
-                .map(|line| format!(" See {}:{}.", line.file, line.line))
-                .unwrap_or_default();
-            self.wrapped(
-                0,
-                INDENT,
-                &format!("[{}] {}{place}", finding.tier, finding.title),
                 Style::new(),
             );
         }
@@ -163,169 +155,6 @@ impl Writer {
         }
     }
 
-    /// Returns false if the rest of the finding is not known yet.
-    fn finding(&mut self, finding: &FindingContent) -> bool {
-        let style = match finding.severity {
-            Severity::Failure => AnsiColor::Red.on_default().bold(),
-            Severity::Warning => AnsiColor::Yellow.on_default().bold(),
-            Severity::Note | Severity::Accepted => Style::new(),
-        };
-        self.blank();
-        self.paragraph(0, &finding.title, style);
-        if self.verbosity == Verbosity::Quiet {
-            return true;
-        }
-        let shows_all = self.verbosity == Verbosity::Details;
-        let others = finding.differences.get(1..).unwrap_or_default();
-        let shown = if shows_all { others.len() } else { others.len().min(DIFFERENCES_MAX) };
-        for (number, difference) in others[..shown].iter().enumerate() {
-            let more = others.len() - shown;
-            let rest = if number + 1 == shown && more > 0 {
-                format!(" ({more} more)")
-            } else {
-                String::new()
-            };
-            self.wrapped(INDENT, 2 * INDENT, &format!("{}.{rest}", difference.text), Style::new());
-        }
-        let remarks = finding
-            .relevance()
-            .map(str::to_owned)
-            .into_iter()
-            .chain(finding.other_pairs())
-            .chain(finding.other_harms.iter().map(|title| format!("Also: {title}")));
-        remarks.for_each(|remark| self.wrapped(INDENT, 2 * INDENT, &remark, Style::new()));
-        if finding.severity == Severity::Note {
-            return true;
-        }
-        self.steps(finding, if shows_all { &finding.schedule } else { &finding.conflict });
-        finding.excerpts.iter().for_each(|it| self.excerpt(it));
-        self.blank();
-        let ignore = finding.ignore.as_ref().map(|it| {
-            format!("If that is harmless: --ignore {}", shell_words(&[OsString::from(it)]))
-        });
-        if let Some((anomaly, cause)) = finding.anomaly.zip(finding.cause.as_ref()) {
-            self.paragraph(0, &format!("{anomaly}: {cause}"), Style::new());
-        }
-        // What a refused operation leaves is often harmless, such as an audit row.
-        let is_ignore_first = finding.id == Verdict::Leftover;
-        ignore.iter().filter(|_| is_ignore_first).for_each(|it| self.verbatim(it));
-        if finding.is_fix_pending {
-            return false;
-        }
-        if let Some(fix) = &finding.fix {
-            let guide = finding.guide.map(|it| format!(" See Locklab's {it}.")).unwrap_or_default();
-            self.paragraph(0, &format!("{}: {}{guide}", fix.status, fix.text), Style::new().bold());
-        }
-        ignore.iter().filter(|_| !is_ignore_first).for_each(|it| self.verbatim(it));
-        finding.source_hint.iter().for_each(|it| self.paragraph(0, it, Style::new()));
-        finding.replay_flag().iter().for_each(|flag| self.verbatim(&format!("Replay: add {flag}")));
-        true
-    }
-
-    /// The columns overlap, because half a terminal is too narrow for SQL.
-    fn steps(&mut self, finding: &FindingContent, lines: &[Line]) {
-        let actors: Vec<usize> =
-            lines.iter().map(|it| it.actor).collect::<BTreeSet<_>>().into_iter().collect();
-        if actors.is_empty() {
-            return;
-        }
-        let offset = self.width * 3 / 8 / (actors.len() - 1).max(1);
-        let indent = |actor: usize| {
-            INDENT + offset * actors.iter().position(|it| *it == actor).unwrap_or_default()
-        };
-        let requests = |actor: usize| {
-            lines
-                .iter()
-                .filter(|it| it.actor == actor)
-                .filter_map(|it| it.request.as_ref())
-                .collect::<BTreeSet<_>>()
-        };
-        let mut heading = String::new();
-        for &actor in &actors {
-            let request = requests(actor)
-                .first()
-                .filter(|_| requests(actor).len() == 1)
-                .map(|it| format!(": {it}"));
-            let room =
-                if Some(&actor) == actors.last() { self.width - indent(actor) } else { offset - 1 };
-            let title =
-                shorten(&format!("{}{}", finding.actors[actor], request.unwrap_or_default()), room);
-            heading = format!("{heading:width$}{title}", width = indent(actor));
-        }
-        self.blank();
-        self.wrapped(0, 0, &heading, Style::new().bold());
-        let mut last_requests = vec![None; finding.actors.len()];
-        for line in lines {
-            let indent = indent(line.actor);
-            let room = self.width - indent - INDENT;
-            if line.request.is_some()
-                && requests(line.actor).len() > 1
-                && std::mem::replace(&mut last_requests[line.actor], line.request.clone())
-                    != line.request
-            {
-                self.paragraph(
-                    indent,
-                    &shorten(line.request.as_deref().unwrap_or_default(), room),
-                    Style::new().bold(),
-                );
-            }
-            self.step(line, indent, room);
-        }
-    }
-
-    fn step(&mut self, line: &Line, indent: usize, room: usize) {
-        let shows_all = self.verbosity == Verbosity::Details;
-        let result = line
-            .result
-            .as_ref()
-            .map(|it| format!("-> {}", if shows_all { it.clone() } else { shorten(it, room - 3) }));
-        let result = result.unwrap_or_default();
-        let statement = match (&line.remark, &line.statement) {
-            (Some(remark), _) => format!("-- {remark}"),
-            (None, Some(statement)) if shows_all => statement.clone(),
-            // Two lines, of which wrapping leaves a part unused.
-            _ => {
-                elide(&line.brief, (2 * room - result.chars().count()).saturating_sub(12).max(room))
-            }
-        };
-        self.wrapped(indent, indent + INDENT, &format!("{statement} {result}"), Style::new());
-        if let Some(origin) = line.origin() {
-            let origin =
-                if shows_all || !line.source.is_empty() { origin } else { shorten(&origin, room) };
-            // A long path moves left, because a broken one cannot be clicked or copied.
-            let longest = origin.split(' ').map(|it| it.chars().count()).max().unwrap_or_default();
-            let indent = indent.min(self.width.saturating_sub(longest + 2 * INDENT));
-            self.wrapped(
-                indent + INDENT,
-                indent + 2 * INDENT,
-                &origin,
-                AnsiColor::Cyan.on_default(),
-            );
-        }
-    }
-
-    fn excerpt(&mut self, Excerpt { title, lines }: &Excerpt) {
-        self.blank();
-        self.paragraph(0, &format!("{title}:"), Style::new());
-        if self.verbosity == Verbosity::Details {
-            return lines.iter().for_each(|it| self.wrapped(INDENT, 2 * INDENT, it, Style::new()));
-        }
-        // The lines that name an error say more than the frames of its trace.
-        let names_error = |it: &&String| {
-            ["Error", "Exception", "error:", ".errors.", " got "]
-                .iter()
-                .any(|word| it.contains(word))
-                && !it.starts_with("at ")
-        };
-        let mut shown: Vec<&String> = lines.iter().filter(names_error).collect();
-        if shown.is_empty() {
-            shown.extend(lines);
-        }
-        for line in &shown[shown.len().saturating_sub(EXCERPT_LINES_MAX)..] {
-            self.paragraph(INDENT, &shorten(line, self.width - INDENT), Style::new());
-        }
-    }
-
     fn scope(&mut self, content: &Content, report: &Report) {
         let shows_all = self.verbosity == Verbosity::Details;
         if content.pairs.is_empty() && !shows_all {
@@ -337,10 +166,18 @@ impl Writer {
         }
         // The first line of a pass has named the gaps.
         let named = if content.result == Conclusion::Pass { content.caveats.gaps.len() } else { 0 };
-        for (heading, text) in content.caveats.lines().skip(named) {
+        let is_brief = content.result == Conclusion::Fail && !shows_all;
+        let mut caveats = Vec::from_iter(content.caveats.lines().skip(named));
+        let excused = format!(
+            "{} schedules, for reasons that --details gives",
+            content.caveats.excused_schedules()
+        );
+        if is_brief && content.caveats.excuses.len() > 1 {
+            caveats.splice(content.caveats.gaps.len().., [("Excused", &excused)]);
+        }
+        for (heading, text) in caveats {
             self.wrapped(0, INDENT, &format!("{heading}: {text}."), Style::new());
         }
-        let is_brief = content.result == Conclusion::Fail && !shows_all;
         let is_shown = |it: &&Fact| it.name == REFUSED || !is_brief && (it.is_notable || shows_all);
         for fact in content.facts.iter().filter(is_shown) {
             self.wrapped(0, INDENT, &format!("{}: {}.", fact.name, fact.text), Style::new());
@@ -372,17 +209,17 @@ impl Writer {
         if !content.pairs.iter().any(|it| it.operations.is_some()) {
             return;
         }
-        // A recording has hundreds of pairs of different requests.
-        let is_routine = |pair: &&PairContent| {
-            let is_mixed = pair.operations.as_ref().is_some_and(|[one, other]| one != other);
-            content.recording.is_some()
-                && is_mixed
-                && matches!(pair.result, Conclusion::Pass | Conclusion::Skipped)
-                && self.verbosity != Verbosity::Details
-        };
-        let (routine, listed): (Vec<&PairContent>, Vec<&PairContent>) =
-            content.pairs.iter().partition(is_routine);
-        let rows = listed.iter().map(|it| [it.name(), it.schedules().to_string(), it.summary()]);
+        if self.verbosity != Verbosity::Details
+            && (content.recording.is_some() || content.pairs.len() > PAIRS_MAX)
+        {
+            return self.paragraph(
+                0,
+                &format!("{}. --details lists them.", content.pair_counts()),
+                Style::new(),
+            );
+        }
+        let rows =
+            content.pairs.iter().map(|it| [it.name(), it.schedules().to_string(), it.summary()]);
         let rows: Vec<[String; 3]> =
             [["Pair", "Schedules", "Result"].map(str::to_owned)].into_iter().chain(rows).collect();
         let lengths = rows.iter().map(|[name, ..]| name.chars().count());
@@ -398,14 +235,6 @@ impl Writer {
                 name
             };
             self.wrapped(0, width + 13, &format!("{name:width$}  {schedules:>9}  {result}"), style);
-        }
-        if !routine.is_empty() {
-            let count = counted(routine.len() as u64, "pair", "pairs");
-            self.paragraph(
-                0,
-                &format!("No finding in {count} of different requests, which --details lists."),
-                Style::new(),
-            );
         }
     }
 }

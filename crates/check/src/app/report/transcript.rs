@@ -2,17 +2,24 @@
 
 use std::collections::BTreeSet;
 
+use crate::app::model::statement::sql_tokenizer::VALUE_MAX;
 use crate::app::{
-    judge::comparison::record::{Effect, Source},
+    judge::comparison::{
+        record::{Effect, Source},
+        record_diff::DiffKind,
+    },
     model::{
         history::Event,
         ids::Slot,
         plan::FaultKind,
-        statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
+        statement::{dialect::Dialect, parsed::Statement, reply::Reply},
         step::{Step, StepIndex, Tampering},
     },
     project::operation_pair::OperationPair,
-    report::content::Line,
+    report::{
+        content::Line,
+        sql_outline::{self, Focus},
+    },
     results::finding::Finding,
 };
 
@@ -24,30 +31,16 @@ pub(super) struct Transcript<'a> {
     finding: &'a Finding,
     /// The slots that have a column.
     slots: Vec<Slot>,
-    /// The lower-case columns of seeded rows that the run changed, or that differ.
-    changed: BTreeSet<String>,
+    focus: Focus,
+    dialect: Dialect,
 }
 
 impl<'a> Transcript<'a> {
-    pub(super) fn new(finding: &'a Finding) -> Self {
+    pub(super) fn new(finding: &'a Finding, dialect: Dialect) -> Self {
         let run = &finding.run;
         let mut slots = BTreeSet::from(Slot::OPERATIONS);
         slots.extend(run.performed().map(|(_, step)| step.slot));
-        let updates = run
-            .outcome
-            .records
-            .iter()
-            .filter(|it| it.source == Source::Table && it.effect == Effect::Updated);
-        let columns = updates.flat_map(|it| it.fields().filter(|(name, _)| !it.key.contains(name)));
-        let mut changed: BTreeSet<String> = columns.map(|(name, _)| name.to_lowercase()).collect();
-        let subjects = finding.harm.subjects().into_iter();
-        changed.extend(subjects.filter_map(|it| Some(it.rsplit_once('.')?.1.to_lowercase())));
-        // Bookkeeping decides nothing, unless it is all that changes.
-        let is_bookkeeping = |it: &String| it.starts_with("updated") || it.contains("modified");
-        if !changed.iter().all(is_bookkeeping) {
-            changed.retain(|it| !is_bookkeeping(it));
-        }
-        Self { finding, slots: slots.into_iter().collect(), changed }
+        Self { finding, slots: slots.into_iter().collect(), focus: focus(finding), dialect }
     }
 
     pub(super) fn actors(&self, operations: &OperationPair<'_>) -> Vec<String> {
@@ -130,7 +123,12 @@ impl<'a> Transcript<'a> {
             actor: self.column(step.slot)?,
             remark: None,
             statement: Some(preamble + &step.statement.full_text),
-            brief: self.brief(&step.statement),
+            outlines: if self.finding.diagnosis.steps.contains(&index) {
+                self.outlines(&step.statement)
+            } else {
+                Vec::new()
+            },
+            is_culprit: self.finding.diagnosis.culprits.contains(&index),
             result,
             request: step
                 .request
@@ -142,21 +140,50 @@ impl<'a> Transcript<'a> {
         })
     }
 
-    /// An ORM may prefix a column with its table.
-    fn is_changed(&self, column: &str) -> bool {
-        let column = column.to_lowercase();
-        self.changed.iter().any(|it| column == *it || column.ends_with(&format!("_{it}")))
+    /// The columns of a reply that differ or change, each with its name without the prefix of an ORM.
+    fn deciding<'c>(&self, step: &Step, columns: &'c [String]) -> Vec<(&'c str, &'c str)> {
+        let letters = |name: &str| name.replace('_', "").to_lowercase();
+        let tables = Vec::from_iter(
+            step.statement.tables.intersection(&self.focus.tables).map(|table| letters(table)),
+        );
+        let find = |name: &String| {
+            let splits = columns.iter().filter_map(|column| {
+                let (prefix, own) =
+                    column.split_at_checked(column.len().checked_sub(name.len())?)?;
+                let is_of_table = prefix.is_empty()
+                    || prefix.ends_with('_')
+                        && tables.iter().any(|table| {
+                            letters(prefix)
+                                .trim_end_matches('s')
+                                .ends_with(table.trim_end_matches('s'))
+                        });
+                (own.eq_ignore_ascii_case(name) && is_of_table).then_some((column.as_str(), own))
+            });
+            splits.min_by_key(|(column, _)| column.len())
+        };
+        self.focus.columns.iter().filter_map(find).take(DECIDING_MAX).collect()
     }
 
     fn result(&self, step: &Step) -> Option<String> {
         let summary = match &step.reply {
-            Reply::Rows { columns, .. } if columns.len() <= DECIDING_MAX => {
+            Reply::Rows { columns, .. }
+                if columns.len() <= DECIDING_MAX
+                    && (step.reply.summary(|_| true).len() <= VALUE_MAX
+                        || self.deciding(step, columns).is_empty()) =>
+            {
                 step.reply.summary(|it| it.chars().all(|it| it.is_alphanumeric() || it == '_'))
             }
-            Reply::Rows { columns, .. } => {
-                let deciding: Vec<&String> =
-                    columns.iter().filter(|it| self.is_changed(it)).take(DECIDING_MAX).collect();
-                step.reply.summary(|name| deciding.iter().any(|it| *it == name))
+            Reply::Rows { columns, first, count } => {
+                let deciding = self.deciding(step, columns);
+                let name = |column: &String| {
+                    deciding.iter().find(|(own, _)| own == column).map_or("", |it| it.1).to_owned()
+                };
+                let renamed = Reply::Rows {
+                    columns: columns.iter().map(name).collect(),
+                    first: first.clone(),
+                    count: *count,
+                };
+                renamed.summary(|name| !name.is_empty())
             }
             reply => reply.summary(|_| false),
         };
@@ -167,36 +194,46 @@ impl<'a> Transcript<'a> {
         }
     }
 
-    /// A long statement without its joins, and without the columns that stay as they are.
-    fn brief(&self, statement: &Statement) -> String {
-        let text = &statement.compact_text;
-        let upper = text.to_ascii_uppercase();
-        if text.chars().count() <= BRIEF_MAX || statement.kind > Kind::Write {
-            return text.clone();
-        }
-        let filter = upper.rfind(" WHERE ").unwrap_or(text.len());
-        let clause = |keyword: &str| {
-            upper.find(keyword).filter(|at| *at < filter).map(|at| at + keyword.len())
-        };
-        match (upper.split(' ').next(), clause(" SET "), clause(" JOIN ")) {
-            (Some("UPDATE"), Some(start), _) if start <= filter => {
-                let all: Vec<&str> = text[start..filter].split(", ").collect();
-                let is_deciding =
-                    |it: &&str| self.is_changed(it.split('=').next().unwrap_or_default().trim());
-                let kept: Vec<&str> = all.iter().copied().filter(is_deciding).collect();
-                if kept.is_empty() || kept.len() == all.len() {
-                    return text.clone();
-                }
-                format!("{}{}, …{}", &text[..start], kept.join(", "), &text[filter..])
+    fn outlines(&self, statement: &Statement) -> Vec<String> {
+        match &statement.compact_text {
+            text if text.chars().count() <= BRIEF_MAX
+                && !text.contains("::")
+                && !text.contains(" AS ") =>
+            {
+                vec![text.clone()]
             }
-            (Some("SELECT"), _, Some(join)) => {
-                let head = text[..join - " JOIN ".len()]
-                    .trim_end_matches(" OUTER")
-                    .trim_end_matches(" INNER")
-                    .trim_end_matches(" LEFT");
-                format!("{head} …{}", &text[filter..])
-            }
-            _ => text.clone(),
+            _ => sql_outline::of(statement, self.dialect, &self.focus),
         }
+    }
+}
+
+/// The columns that differ come first, and then those of the seed that the run has changed.
+fn focus(Finding { run, diagnosis, .. }: &Finding) -> Focus {
+    let statements = || diagnosis.steps.iter().map(|step| &run.steps[*step].statement);
+    let cells = diagnosis.differences.iter().flat_map(|difference| match &difference.kind {
+        DiffKind::Changed { cells } => &cells[..],
+        _ => &[],
+    });
+    let updates = run
+        .outcome
+        .records
+        .iter()
+        .filter(|it| it.source == Source::Table && it.effect == Effect::Updated);
+    let changed = updates
+        .flat_map(|it| it.fields().map(|(name, _)| name).filter(|name| !it.key.contains(name)));
+    let mut columns = Vec::from_iter(
+        cells.map(|cell| &cell.column).chain(changed).map(|name| name.to_lowercase()),
+    );
+    // Bookkeeping decides nothing, unless it is all that changes.
+    let is_bookkeeping = |name: &String| name.contains("updated") || name.contains("modified");
+    let has_others = !columns.iter().all(is_bookkeeping);
+    let mut seen = BTreeSet::new();
+    columns.retain(|name| {
+        !(name.is_empty() || has_others && is_bookkeeping(name)) && seen.insert(name.clone())
+    });
+    Focus {
+        tables: statements().filter_map(|statement| statement.target.clone()).collect(),
+        columns,
+        keys: statements().flat_map(|statement| statement.clauses.equalities.clone()).collect(),
     }
 }

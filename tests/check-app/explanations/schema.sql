@@ -1,0 +1,10 @@
+CREATE TABLE users (name text PRIMARY KEY);
+CREATE TABLE session (id int PRIMARY KEY, vars text);
+CREATE TABLE invoices (id serial PRIMARY KEY, order_id int, number int UNIQUE);
+CREATE TABLE shelves (id int PRIMARY KEY, is_closed boolean);
+CREATE TABLE books (title text PRIMARY KEY, shelf int);
+CREATE TABLE counters (name text PRIMARY KEY, total int, touched int);
+INSERT INTO session VALUES (1, 'draft');
+INSERT INTO shelves VALUES (1, false), (2, false);
+INSERT INTO books VALUES ('Emma', 2);
+INSERT INTO counters VALUES ('likes', 0, 0);

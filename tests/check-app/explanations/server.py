@@ -1,0 +1,102 @@
+"""Races that are easy to name or to explain wrongly.
+
+The last word of a GraphQL document, or else of the path, selects the handler.
+"""
+
+import os
+import re
+import smtplib
+from contextlib import suppress
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from typing import Any
+
+from psycopg import Connection, connect
+from psycopg.errors import UniqueViolation
+
+
+def one(db: Connection, query: str) -> Any:
+    row = db.execute(query).fetchone()
+    return row and row[0]
+
+
+def register(db: Connection) -> int:
+    if one(db, "SELECT 1 FROM users WHERE name = 'ann'"):
+        return 400
+    db.execute("INSERT INTO users VALUES ('ann')")
+    return 201
+
+
+def send(db: Connection) -> int:
+    """The session guards the email. The race in `register` comes after it."""
+    if one(db, "SELECT vars FROM session WHERE id = 1") == "draft":
+        with smtplib.SMTP("127.0.0.1", int(os.environ["STUB_SMTP_PORT"]), "localhost") as mail:
+            mail.sendmail("a@example.test", "b@example.test", "Subject: Hello\r\n\r\nHello.")
+        with suppress(UniqueViolation):
+            register(db)
+        db.execute("UPDATE session SET vars = 'sent' WHERE id = 1")
+    return 200
+
+
+def invoice(db: Connection) -> int:
+    """The retry only takes the next number, and does not repeat the check."""
+    with db.transaction():
+        if one(db, "SELECT 1 FROM invoices WHERE order_id = 1"):
+            return 400
+        for _ in range(3):
+            number = one(db, "SELECT coalesce(max(number), 0) + 1 FROM invoices")
+            with suppress(UniqueViolation), db.transaction():
+                db.execute("INSERT INTO invoices (order_id, number) VALUES (1, %s)", [number])
+                return 201
+    return 400
+
+
+def shelve(db: Connection) -> int:
+    if one(db, "SELECT is_closed FROM shelves WHERE id = 1"):
+        return 404
+    db.execute("UPDATE books SET shelf = 1 WHERE title = 'Emma'")
+    return 200
+
+
+def close(db: Connection) -> int:
+    db.execute("DELETE FROM books WHERE shelf = 1")
+    db.execute("UPDATE shelves SET is_closed = true WHERE id = 1")
+    return 200
+
+
+def reward(db: Connection) -> int:
+    """The first insert changes no row in any run."""
+    with db.transaction():
+        if one(db, "SELECT total FROM counters WHERE name = 'likes'"):
+            return 409
+        db.execute("INSERT INTO counters VALUES ('likes', 0, 0) ON CONFLICT DO NOTHING")
+        db.execute("INSERT INTO invoices (order_id) VALUES (2)")
+    return 200
+
+
+def like(db: Connection) -> int:
+    """The first like has a statement that the later ones lack."""
+    total = one(db, "SELECT total FROM counters WHERE name = 'likes'")
+    db.execute("UPDATE counters SET total = %s WHERE name = 'likes'", [total + 1])
+    if not total:
+        db.execute("DELETE FROM invoices WHERE order_id = 2")
+    return 200
+
+
+def touch(db: Connection) -> int:
+    touched = one(db, "SELECT touched FROM counters WHERE name = 'likes'")
+    db.execute("UPDATE counters SET touched = %s WHERE name = 'likes'", [touched + 1])
+    return 200
+
+
+class Handler(BaseHTTPRequestHandler):
+    def do_POST(self) -> None:
+        body = self.rfile.read(int(self.headers["Content-Length"])).decode()
+        name = re.findall(r"\w+", body if self.path == "/graphql" else self.path)[-1]
+        with connect(os.environ["DATABASE_URL"], autocommit=True) as db:
+            status = globals()[name](db)
+        self.send_response(status)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+
+ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()
