@@ -7,6 +7,8 @@ with a slash before its name it runs as a request, and otherwise directly.
 import os
 import sys
 from http.server import BaseHTTPRequestHandler, HTTPServer
+from itertools import cycle
+from threading import Timer
 from urllib.request import urlopen
 
 IS_MYSQL = os.environ["DB_CONNECTION"] == "mysql"
@@ -111,6 +113,15 @@ def like():
 
 def star():
     add("stars", 1)
+
+
+expiring_caches = cycle(["id", "stock", "likes"])
+
+
+def restock():
+    """Renews another cache each time, and works after its response."""
+    sql(f"SELECT {next(expiring_caches)} FROM products", "UPDATE products SET stock = stock + 1")
+    Timer(0.05, note).start()
 
 
 def order_by_fixed_id():

@@ -99,3 +99,10 @@ async fn a_server_error_and_a_failed_client_are_shown_at_once() {
     let (early, _) = output.split_once("Checking 1 of").unwrap();
     assert!(early.contains("UndefinedColumn") && early.contains("the client failed"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_a_cache_that_expires_causes_no_restarts() {
+    let (code, output) = record("", "migrate seed", "/restock").await;
+    assert!(code == 0 && !output.contains("restarted"), "{output}");
+}

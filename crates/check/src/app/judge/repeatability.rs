@@ -60,8 +60,8 @@ pub(crate) fn restart_reason(first: &Run, later: &Run) -> String {
     let any = skipped_steps(first, later).find_map(|it| Some((it, it.statement.tables.first()?)));
     match cached_read(first, later).or(any) {
         Some((step, table)) => format!(
-            "only its first run sent `{}`, so it probably caches {table} in memory. Turn that cache \
-             off to make the check faster",
+            "only its first run sent `{}`, so it probably caches {table} in memory. If that \
+             cache expires, let it outlast the check. If the operations change what it holds, turn it off",
             step.statement.text
         ),
         None => "a later run of the same statements ended differently, so it keeps state in memory"

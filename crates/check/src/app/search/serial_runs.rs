@@ -264,9 +264,12 @@ async fn first_sample(
         runner.calibration.is_relayed = true;
     }
     let has_other_steps = repeatability::skipped_steps(warm_up, &run).next().is_some();
+    // A recorded request has run before, so a read that it skips now is that of a cache with a
+    // lifetime, which came up for renewal. Only a different result then calls for restarts.
+    let is_cold = runner.project().recording.is_none();
     let has_state = warm_up.outcome.succeeded != run.outcome.succeeded
         || has_other_steps && !are_alike(warm_up, &run)
-        || repeatability::cached_read(warm_up, &run).is_some();
+        || is_cold && repeatability::cached_read(warm_up, &run).is_some();
     if has_state && restart_from_now(runner, warm_up, &run) {
         run = runs::initial(runner, operations, plan).await?;
     }
