@@ -133,11 +133,21 @@ def create_folder():
     note()
 
 
+def upload_eight():
+    for route in "abcdefgh":
+        urlopen(f"{os.environ['APP_URL']}/{route}/store", route.encode() * (40 << 20)).close()
+
+
+def store(text):
+    sql(f"INSERT INTO notes VALUES ('{text}')")
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         status = 500
         try:
-            globals()[self.path[1:]]()
+            body = self.rfile.read(int(self.headers["Content-Length"])).decode()
+            globals()[self.path.rsplit("/")[-1]](*body.split())
             status = 204
         finally:
             self.send_response(status)

@@ -106,3 +106,10 @@ async fn exhaustive_a_cache_that_expires_causes_no_restarts() {
     let (code, output) = record("", "migrate seed", "/restock").await;
     assert!(code == 0 && !output.contains("restarted"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_huge_rows_are_refused() {
+    let (code, output) = record("", "migrate", "upload_eight").await;
+    assert!(code == 2 && output.contains("less data") && output.contains("256 MiB"), "{output}");
+}
