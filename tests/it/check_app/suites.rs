@@ -1,5 +1,7 @@
 //! Recordings of a test suite that seeds, truncates or migrates its database.
 
+use locklab_embedded::{mysql, postgres};
+
 use crate::support::temp_project::TempProject;
 
 /// `setup` and `suite` are steps of `shop.py`.
@@ -49,6 +51,17 @@ async fn a_suite_may_migrate_postgres() {
 #[ignore = "slow"]
 async fn a_suite_may_migrate_mysql() {
     migrates("--jobs 2 --db mysql").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_a_suite_may_migrate_on_the_users_server() {
+    for server in
+        [postgres::start_with_superuser(&[]).await, mysql::start_with_superuser(&[]).await]
+    {
+        let server = server.unwrap();
+        migrates(&format!("--jobs 2 --db-server '{}'", server.url())).await;
+    }
 }
 
 #[tokio::test]

@@ -400,6 +400,7 @@ mod tests {
     async fn only_the_changed_keys_of_a_large_seed_are_read_and_restored() {
         let server = locklab_embedded::redis::start().await.unwrap();
         let redis = &mut RedisSeed::connect(&server, false).await.unwrap();
+        let mut observer = RedisSeed::connect(&server, false).await.unwrap();
         let keys = String::from_iter((0..TRACKED_MIN).map(|number| format!(" key{number} 1")));
         for line in [
             &format!("MSET{keys}"),
@@ -428,7 +429,7 @@ mod tests {
         for damage in ["SET new 1", "FLUSHALL", "DEL key7", "SWAPDB 0 1"] {
             send(redis, damage).await;
             redis.restore().await.unwrap();
-            let mut observer = RedisSeed::connect(&server, false).await.unwrap();
+            observer.events = None;
             let present = observer.dump().await.unwrap();
             assert_eq!(present.beyond(&first).chain(first.beyond(&present)).count(), 0, "{damage}");
         }
