@@ -82,12 +82,12 @@ impl FixTrial<'_, '_> {
                 trial
             }
             Candidate::UniqueIndex { table, columns } => {
+                self.runner.reset(&self.baseline.operations).await?;
                 let statements = self.runner.testbed.stores[0].unique_index(table, columns);
                 let Some([create, drop]) = statements.filter(|_| self.runner.testbed.has_undo_log)
                 else {
                     return Ok(Trial::Inapplicable);
                 };
-                self.runner.reset(&self.baseline.operations).await?;
                 if self.runner.testbed.stores[0].execute(&create).await.is_err() {
                     return Ok(Trial::Inapplicable);
                 }
