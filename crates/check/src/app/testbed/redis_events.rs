@@ -48,7 +48,9 @@ impl KeyEvents {
         &mut self,
         commands: &mut redis::Pipeline,
     ) -> Fallible<Option<BTreeSet<KeyId>>> {
-        commands.atomic().cmd("PUBLISH").arg(&[BARRIER, ""]).ignore();
+        // A call that was cancelled has left its own barrier behind.
+        let token = rand::random::<u64>().to_string();
+        commands.atomic().cmd("PUBLISH").arg(&[BARRIER, &token]).ignore();
         commands.cmd("INFO").arg("commandstats").cmd("CONFIG").arg(&["GET", SETTING]);
         let (statistics, (_, flags)): (String, (String, String)) =
             commands.query_async(&mut self.connection).await?;
@@ -61,7 +63,7 @@ impl KeyEvents {
         let mut keys = BTreeSet::new();
         while let Ok(Some(message)) = time::timeout(REPLY_TIMEOUT, self.messages.next()).await {
             let channel = message.get_channel_name();
-            if channel == BARRIER {
+            if channel == BARRIER && message.get_payload_bytes() == token.as_bytes() {
                 return Ok(is_complete.then_some(keys));
             }
             let database = channel.split(['@', '_']).find_map(|part| part.parse().ok());
