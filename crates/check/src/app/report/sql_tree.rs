@@ -87,6 +87,12 @@ fn simplified(mut rest: &[Node]) -> Vec<Node> {
                 table.token.text.clone_from(&column.token.text);
                 tail
             }
+            (Some(number), [dot, fraction, tail @ ..])
+                if number.token.is_value && dot.is(".") && fraction.token.is_value =>
+            {
+                number.token.text.extend([".", &fraction.token.text]);
+                tail
+            }
             (Some(cast), [Node { group: Some(group), .. }, tail @ ..])
                 if cast.is("cast") && group.get(1).is_some_and(|node| node.is("as")) =>
             {
