@@ -118,7 +118,7 @@ pub(super) fn damaging_writes(timeline: &Timeline<'_>, difference: &RecordDiff) 
             .iter()
             .all(|(_, value)| timeline[*step].statement.clauses.values.contains(value))
     };
-    Vec::from_iter(candidates.clone().find(has_key).or(candidates.clone().next()))
+    Vec::from_iter(candidates.clone().find(has_key).or(candidates.as_slice().first().copied()))
 }
 
 /// One table may hold a log as well as the data. A type or a path then tells them apart.

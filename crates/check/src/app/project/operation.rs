@@ -70,7 +70,7 @@ pub(crate) enum Action {
     Program(Vec<OsString>),
     Script(OsString),
     Request(RequestTemplate),
-    Recorded(RecordedRequest),
+    Recorded(Box<RecordedRequest>),
 }
 
 impl Action {

@@ -239,7 +239,7 @@ pub(super) fn operations(selection: &Selection) -> Vec<Operation> {
         success: request
             .is_refused
             .then(|| SuccessRule { status: Some(request.status), ..SuccessRule::default() }),
-        ..Operation::new(Some(name), Action::Recorded(request.clone()))
+        ..Operation::new(Some(name), Action::Recorded(Box::new(request.clone())))
     };
     own.chain(partners).map(operation).collect()
 }
