@@ -1,6 +1,6 @@
 //! What an SQL statement does, read once from its words.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, sync::Arc};
 
 use serde::{Deserialize, Serialize};
 
@@ -139,8 +139,9 @@ pub(crate) struct SqlFacts {
     pub has_savepoint: bool,
     /// Whether it creates, alters, drops or renames something.
     pub is_definition: bool,
-    /// The names in it, such as its columns. `*` stands for all.
-    names: BTreeSet<String>,
+    /// The names in it, such as its columns. `*` stands for all. Copies share them, because an ORM
+    /// sends hundreds.
+    names: Arc<BTreeSet<String>>,
 }
 
 impl SqlFacts {
@@ -195,7 +196,7 @@ impl SqlFacts {
             is_rollback: begins(&["rollback", "abort"]),
             has_savepoint: begins(&["rollback"]) && has("to"),
             is_definition: begins(&["create", "alter", "drop", "rename"]),
-            names: names.chain(has_star.then(|| "*".to_owned())).collect(),
+            names: Arc::new(names.chain(has_star.then(|| "*".to_owned())).collect()),
         }
     }
 
