@@ -36,6 +36,21 @@ def count():
     return 204
 
 
+def join():
+    cursor.execute("CREATE TABLE IF NOT EXISTS members (team int)")
+    db.commit()
+    cursor.execute("SELECT 1 FROM members WHERE team = 1")
+    if not cursor.fetchone():
+        cursor.execute("INSERT INTO members VALUES (1)")
+    return 204
+
+
+def append():
+    cursor.execute("SELECT place FROM cards WHERE deck = 1 ORDER BY place DESC LIMIT 1")
+    cursor.execute("INSERT INTO cards VALUES (1, %s)", [(cursor.fetchone() or [0])[0] + 1])
+    return 204
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self):
         self.rfile.read(int(self.headers.get("Content-Length", 0)))
@@ -50,6 +65,8 @@ class Handler(BaseHTTPRequestHandler):
 
 
 if sys.argv[1:] == ["setup"]:
+    cursor.execute("CREATE TABLE members (team int)")
+    cursor.execute("CREATE TABLE cards (deck int, place int)")
     cursor.execute("CREATE TABLE bookings (day int)")
     cursor.execute("CREATE TABLE counters (id int PRIMARY KEY, n int)")
     cursor.execute("INSERT INTO counters VALUES (1, 0)")

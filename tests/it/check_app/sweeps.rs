@@ -67,3 +67,17 @@ async fn a_trial_needs_no_restart_and_leaves_no_trace() {
         assert_eq!(std::fs::read_to_string(starts).unwrap().lines().count(), 2);
     }
 }
+
+async fn finding_of(path: &str) -> Value {
+    let setup = "--jobs 1 --setup 'python trials.py setup'";
+    let (_, report) =
+        sweep(&format!("{setup} --serve 'STARTS=/dev/null python trials.py'"), path).await;
+    report["findings"][0].clone()
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn the_index_of_a_trial_is_not_blamed_on_the_application() {
+    let fix = &finding_of("/join").await["fix"];
+    assert!(fix["tried"] == "unique-index" && fix["status"] == "verified", "{fix}");
+}

@@ -88,11 +88,15 @@ impl FixTrial<'_, '_> {
                 else {
                     return Ok(Trial::Inapplicable);
                 };
-                if self.runner.testbed.stores[0].execute(&create).await.is_err() {
+                if self.runner.testbed.stores[0].alter_schema(&create).await.is_err() {
                     return Ok(Trial::Inapplicable);
                 }
                 let trial = self.search(None).await;
-                self.runner.testbed.stores[0].execute(&drop).await?;
+                if trial.is_err() {
+                    // An open transaction would block the drop.
+                    self.runner.testbed.recover().await?;
+                }
+                self.runner.testbed.stores[0].alter_schema(&drop).await?;
                 trial
             }
         }

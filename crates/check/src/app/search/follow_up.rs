@@ -171,7 +171,15 @@ impl Task {
             Self::ShortTrial => SHORT_TRIAL_SCHEDULES,
         };
         context.progress("Trying a fix");
-        let fix = FixTrial { runner, baseline, finding, schedules_max }.run().await?;
+        let mut trial = FixTrial { runner, baseline, finding, schedules_max };
+        let fix = match trial.run().await {
+            Ok(fix) => fix,
+            Err(Inconclusive(reason)) => {
+                context.notify(&format!("A fix could not be tried: {reason}"));
+                runner.testbed.recover().await?;
+                FixResult::Untried
+            }
+        };
         finding.follow_up.is_fix_pending = self == Self::ShortTrial
             && matches!(fix, FixResult::Tried(_, Trial::Unfinished { .. }));
         finding.follow_up.fix = fix;

@@ -163,6 +163,13 @@ impl Store {
         Ok(schema)
     }
 
+    /// Changes the schema on Locklab's behalf, so that no run is blamed for it.
+    pub(crate) async fn alter_schema(&mut self, sql: &str) -> Fallible<()> {
+        self.execute(sql).await?;
+        self.schema = self.read_schema().await?;
+        Ok(())
+    }
+
     pub(crate) async fn has_changed_schema(&mut self) -> Fallible<bool> {
         Ok(self.read_schema().await? != self.schema)
     }
