@@ -68,8 +68,8 @@ async fn a_trial_needs_no_restart_and_leaves_no_trace() {
     }
 }
 
-async fn finding_of(path: &str) -> Value {
-    let setup = "--jobs 1 --setup 'python trials.py setup'";
+async fn finding_of(path: &str, budget: usize) -> Value {
+    let setup = format!("--jobs 1 --budget {budget} --setup 'python trials.py setup'");
     let (_, report) =
         sweep(&format!("{setup} --serve 'STARTS=/dev/null python trials.py'"), path).await;
     report["findings"][0].clone()
@@ -78,6 +78,13 @@ async fn finding_of(path: &str) -> Value {
 #[tokio::test]
 #[ignore = "slow"]
 async fn the_index_of_a_trial_is_not_blamed_on_the_application() {
-    let fix = &finding_of("/join").await["fix"];
+    let fix = &finding_of("/join", 50).await["fix"];
     assert!(fix["tried"] == "unique-index" && fix["status"] == "verified", "{fix}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn no_constraint_is_advised_for_rows_that_serial_runs_have_too() {
+    let fix = &finding_of("/append", 1).await["fix"];
+    assert!(fix["text"].as_str().unwrap().contains("lock one row that both need"), "{fix}");
 }

@@ -297,6 +297,14 @@ pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
         )
     } else if writer.kind == Kind::Call {
         stale.explain(cause, Advice::InsertBeforeCall { table })
+    } else if writer.target == missed.target
+        && writer.is_insert()
+        && victim.is_operation()
+        && !stale.run.is_skipped_serially(write)
+    {
+        // Both rows belong there, so a constraint on the condition would reject a right one.
+        let is_transaction = timeline.share_transaction(read, write);
+        stale.explain(cause, Advice::LockCommonRow { is_transaction }).trying(stale.serializable())
     } else if columns.is_empty() || reader.clauses.has_other_filter || reader.tables.len() > 1 {
         stale.explain(cause, Advice::LockParentOrConstrain).trying(stale.serializable())
     } else {
