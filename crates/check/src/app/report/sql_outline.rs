@@ -96,9 +96,11 @@ impl Outliner<'_> {
         let [first, body @ ..] = clause else { return String::new() };
         let keyword = &first.token.text;
         if let Some(join) = clause.iter().position(|node| node.is("join")) {
-            let table = clause
-                .get(join + 1)
-                .filter(|it| self.focus.tables.contains(&it.token.text.to_lowercase()));
+            // With one join, a condition may well be about the joined table.
+            let own = &self.statement.tables;
+            let shown = if own.len() <= 2 { own } else { &self.focus.tables };
+            let table =
+                clause.get(join + 1).filter(|it| shown.contains(&it.token.text.to_lowercase()));
             return table
                 .map_or(GAP.to_owned(), |table| format!("JOIN {} {GAP}", table.token.text));
         }
@@ -300,6 +302,13 @@ mod tests {
             outlines(sql)[0],
             "SELECT state FROM orders WHERE id = 7 AND due < '1' AND n = 1.5"
         );
+    }
+
+    #[test]
+    fn a_name_that_two_tables_have_keeps_its_qualifier() {
+        let sql =
+            "SELECT 1 FROM orders, lines WHERE orders.id = 1 AND lines.id = 2 AND lines.n = 3";
+        assert!(outlines(sql)[0].ends_with("WHERE orders.id = 1 AND lines.id = 2 AND n = 3"));
     }
 
     #[test]

@@ -1,5 +1,7 @@
 //! SQL as a tree of tokens and parentheses, without casts and qualifiers.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::{
     app::model::statement::sql_tokenizer::{DisplayToken, map_quoted},
     engine::text::abbreviate,
@@ -47,7 +49,35 @@ impl Node {
 }
 
 pub(super) fn parse(tokens: Vec<DisplayToken>) -> Vec<Node> {
-    parse_group(&mut tokens.into_iter(), 0)
+    parse_group(&mut with_needed_qualifiers(tokens).into_iter(), 0)
+}
+
+/// Joins a column to its qualifier if the conditions have columns of that name in several tables.
+fn with_needed_qualifiers(mut tokens: Vec<DisplayToken>) -> Vec<DisplayToken> {
+    let is_word = |token: &DisplayToken, word: &str| {
+        !token.is_quoted && token.text.eq_ignore_ascii_case(word)
+    };
+    let start = tokens.iter().rposition(|token| is_word(token, "where")).unwrap_or(tokens.len());
+    let filter = tokens.split_off(start);
+    let mut qualifiers: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+    let conditions = filter.windows(3).take_while(|window| {
+        !["by", "select", "join"].iter().any(|word| is_word(&window[0], word))
+    });
+    for name in conditions.filter(|window| is_word(&window[1], ".") && !window[2].is_value) {
+        qualifiers.entry(name[2].text.clone()).or_default().insert(name[0].text.clone());
+    }
+    for token in filter {
+        let is_ambiguous = qualifiers.get(&token.text).is_some_and(|tables| tables.len() > 1);
+        if is_ambiguous
+            && tokens.pop_if(|dot| is_word(dot, ".")).is_some()
+            && let Some(table) = tokens.last_mut()
+        {
+            table.text = format!("{}.{}", table.text, token.text);
+        } else {
+            tokens.push(token);
+        }
+    }
+    tokens
 }
 
 fn parse_group(tokens: &mut impl Iterator<Item = DisplayToken>, depth: usize) -> Vec<Node> {

@@ -16,7 +16,7 @@ use crate::{
         run::runner::Runner,
         search::{fix_trial::FixTrial, pairs::Check, source_probe},
     },
-    engine::inconclusive::Fallible,
+    engine::inconclusive::{Fallible, Inconclusive},
 };
 
 /// How many findings come first, because the text report prints them in full.
