@@ -114,7 +114,7 @@ pub(super) fn client(frame: &Frame) -> Option<&str> {
 }
 
 /// The part of a path that follows its folder of packages.
-fn package_path(path: &str) -> Option<&str> {
+pub(super) fn package_path(path: &str) -> Option<&str> {
     PACKAGE_FOLDERS
         .iter()
         .filter_map(|folder| Some(path.rsplit_once(folder)?.1))

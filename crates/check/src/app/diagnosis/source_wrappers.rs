@@ -26,8 +26,7 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
     let stacks = Vec::from_iter(stacks.iter().map(|stack| StepStack {
         id: stack.id,
         tables: stack.tables.clone(),
-        frames:
-            stack.frames.iter().filter(|frame| files.contains_key(&frame.file)).cloned().collect(),
+        frames: without_plugin(&stack.frames, |frame| files.contains_key(&frame.file)),
     }));
     let wrappers = wrappers(&stacks);
     let mut lines = SourceLines { was_tried: true, ..SourceLines::default() };
@@ -54,6 +53,25 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
         lines.traces.extend((!trace.is_empty()).then_some((*id, trace)));
     }
     lines
+}
+
+/// The frames that are `located`, without the innermost ones if they are of a plugin: a package
+/// that only the ORM calls, on behalf of another package.
+fn without_plugin(frames: &[Frame], located: impl Fn(&Frame) -> bool) -> Stack {
+    let package =
+        |file: &str| Some(source_files::package_path(file)?.split('/').next()?.to_owned());
+    let mut all = Vec::from_iter(frames.iter().filter(|frame| located(frame)));
+    let inner = all.first().and_then(|frame| package(&frame.file));
+    let is_inner = |frame: &Frame| package(&frame.file) == inner;
+    let caller = frames.iter().rposition(is_inner).and_then(|last| frames.get(last + 1));
+    let outer = all.iter().find(|frame| !is_inner(frame));
+    if inner.is_some()
+        && caller.and_then(source_files::client).is_some()
+        && outer.is_some_and(|frame| package(&frame.file).is_some())
+    {
+        all.retain(|frame| !is_inner(frame));
+    }
+    all.into_iter().cloned().collect()
 }
 
 /// The lines through which different callers reach different tables.
@@ -115,6 +133,14 @@ mod tests {
             ("carts", &[("db", 1), ("builder", 5), ("shop", 20)]),
         ]);
         assert_eq!(line, "shop:30");
+    }
+
+    #[test]
+    fn a_plugin_of_the_orm_is_skipped() {
+        let frames = [("audit/log", 1), ("sqlalchemy/event", 2), ("shop/views", 3)];
+        assert_eq!(first_line(&[("orders", &frames)]), "shop/views:3");
+        let callback = [("shop/models", 1), frames[1], frames[2]];
+        assert_eq!(first_line(&[("orders", &callback)]), "shop/models:1");
     }
 
     #[test]
