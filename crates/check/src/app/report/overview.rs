@@ -93,7 +93,23 @@ fn write_cause(writer: &mut Writer, finding: &FindingContent, indent: usize) {
         steps_text::write_origin(
             writer,
             indent,
-            &line.origin().unwrap_or_else(|| elide(line.outline(room), room)),
+            &blamed_lines(finding)
+                .or_else(|| line.origin())
+                .unwrap_or_else(|| elide(line.outline(room), room)),
         );
     }
+}
+
+/// The lines of all steps that the explanation blames, if they are several: a fix must span them.
+fn blamed_lines(finding: &FindingContent) -> Option<String> {
+    let culprits = finding.conflict.iter().filter(|line| line.is_culprit);
+    let mut sources = Vec::from_iter(
+        culprits.filter_map(|line| line.source.iter().min_by_key(|source| source.is_package)),
+    );
+    sources.dedup();
+    let files = sources.chunk_by(|one, other| one.file == other.file).map(|lines| {
+        let numbers = lines.iter().map(|source| source.line.to_string());
+        format!("{}:{}", lines[0].file, list(numbers.collect()))
+    });
+    (sources.len() > 1).then(|| Vec::from_iter(files).join(", then "))
 }
