@@ -368,7 +368,7 @@ impl Recorder<'_, '_> {
             match store.log_size().await? {
                 [0, _] => {}
                 [1..ENTRIES_MAX, bytes] if bytes < self.write_room.max(LARGE_WRITE) => {
-                    changes.extend(store.changes().await?)
+                    changes.extend(store.changes().await?);
                 }
                 _ => {
                     return Ok(Err(format!(
