@@ -119,9 +119,9 @@ expiring_caches = cycle(["id", "stock", "likes"])
 
 
 def restock():
-    """Renews another cache each time, and works after its response."""
+    """Renews another cache each time, and has work after its response that changes nothing."""
     sql(f"SELECT {next(expiring_caches)} FROM products", "UPDATE products SET stock = stock + 1")
-    Timer(0.05, note).start()
+    Timer(0.05, sql, ["UPDATE orders SET product = 1"]).start()
 
 
 def order_by_fixed_id():
