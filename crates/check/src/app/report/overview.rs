@@ -103,9 +103,9 @@ fn write_cause(writer: &mut Writer, finding: &FindingContent, indent: usize) {
 /// The lines of all steps that the explanation blames, if they are several: a fix must span them.
 fn blamed_lines(finding: &FindingContent) -> Option<String> {
     let culprits = finding.conflict.iter().filter(|line| line.is_culprit);
-    let mut sources = Vec::from_iter(
-        culprits.filter_map(|line| line.source.iter().min_by_key(|source| source.is_package)),
-    );
+    let mut sources = Vec::from_iter(culprits.filter_map(|line| {
+        line.source.iter().rfind(|source| !source.is_package).or(line.source.first())
+    }));
     sources.dedup();
     let files = sources.chunk_by(|one, other| one.file == other.file).map(|lines| {
         let numbers = lines.iter().map(|source| source.line.to_string());
