@@ -73,7 +73,18 @@ pub(super) struct OutdatedContent {
 
 impl Content {
     pub(super) fn short_names(&self) -> ShortNames {
-        ShortNames::of(self.pairs.iter().flat_map(|pair| pair.operations.iter().flatten()))
+        let mut names =
+            ShortNames::of(self.pairs.iter().flat_map(|pair| pair.operations.iter().flatten()));
+        let entries = Vec::from_iter(self.findings.iter().filter_map(|finding| {
+            let pair = finding.operations.as_ref()?;
+            Some((pair, (names.pair(pair), &finding.summary)))
+        }));
+        for (pair, text) in &entries {
+            if entries.iter().any(|(other, other_text)| other != pair && other_text == text) {
+                pair.iter().for_each(|name| names.keep_variant(name));
+            }
+        }
+        names
     }
 
     /// For example, "12 pairs: 3 failed, 9 passed".

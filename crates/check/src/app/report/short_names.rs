@@ -21,8 +21,14 @@ impl ShortNames {
         Self(names.into_iter().filter_map(shortest).collect())
     }
 
+    /// Keeps what tells this request from the others of its route.
+    pub(super) fn keep_variant(&mut self, name: &str) {
+        let route = route(name);
+        self.0.insert(name.to_owned(), format!("{}{}", self.get(route), &name[route.len()..]));
+    }
+
     fn get<'a>(&'a self, name: &'a str) -> &'a str {
-        self.0.get(route(name)).map_or(route(name), String::as_str)
+        self.0.get(name).or(self.0.get(route(name))).map_or(route(name), String::as_str)
     }
 
     /// For example, `pay twice` or `pay + cancel`.
@@ -76,9 +82,11 @@ mod tests {
             ("PUT /api/v1/shops/north/items/*", "PUT …/north/items/*"),
             ("PUT /api/v1/shops/south/items/*", "PUT …/south/items/*"),
         ];
-        let names = ShortNames::of(rows.map(|(name, _)| name.to_owned()).iter());
+        let mut names = ShortNames::of(rows.map(|(name, _)| name.to_owned()).iter());
         for (name, short) in rows {
             assert_eq!(names.get(name), short);
         }
+        names.keep_variant(rows[1].0);
+        assert_eq!([0, 1].map(|row| names.get(rows[row].0)), ["pay", "pay [inserts cards]"]);
     }
 }
