@@ -129,11 +129,11 @@ impl Content {
             counts.extend((count > 0).then(|| format!(", {count} {text}")));
         }
         let mut lines = vec![("Recorded", counts)];
-        lines.extend(
-            recording.left_out.iter().map(|LeftOut { request, reason, .. }| {
-                ("Left out", format!("{request}: {reason}"))
-            }),
-        );
+        for group in recording.left_out.chunk_by(|one, other| one.reason == other.reason) {
+            let requests =
+                Vec::from_iter(group.iter().map(|LeftOut { request, .. }| request.as_str()));
+            lines.push(("Left out", format!("{}: {}", requests.join(", "), group[0].reason)));
+        }
         let invalid = counted(recording.invalid_pairs as u64, "pair", "pairs");
         lines.extend((recording.invalid_pairs > 0).then(|| ("Not applicable", format!("{invalid} of different requests, in which one is refused in the state of the other"))));
         lines
