@@ -26,6 +26,10 @@ pub(super) fn is_shared(one: &Finding, other: &Finding) -> bool {
     if one.harm.verdict != other.harm.verdict {
         return false;
     }
+    // Every request may overwrite one key, such as that of its session.
+    if one.harm.verdict == Verdict::Cache && own_harm == rival_harm {
+        return true;
+    }
     if is_one_pair
         && one.harm.verdict == Verdict::Deadlock
         && locked_tables(one) == locked_tables(other)
