@@ -104,7 +104,11 @@ fn write_cause(writer: &mut Writer, finding: &FindingContent, indent: usize) {
 fn blamed_lines(finding: &FindingContent) -> Option<String> {
     let culprits = finding.conflict.iter().filter(|line| line.is_culprit);
     let mut sources = Vec::from_iter(culprits.filter_map(|line| {
-        line.source.iter().rfind(|source| !source.is_package).or(line.source.first())
+        // A helper's caller says more, unless it is in another package.
+        let package = line.source.first()?.file.split('/').next();
+        line.source
+            .iter()
+            .rfind(|source| !source.is_package || source.file.split('/').next() == package)
     }));
     sources.dedup();
     let files = sources.chunk_by(|one, other| one.file == other.file).map(|lines| {
