@@ -24,7 +24,7 @@ pub mod zookeeper;
 use std::{
     fs::Permissions,
     io,
-    net::{Ipv4Addr, SocketAddr, TcpListener},
+    net::{Ipv4Addr, Shutdown, SocketAddr, TcpListener, TcpStream},
     os::unix::fs::PermissionsExt,
 };
 
@@ -294,10 +294,20 @@ fn folder(program: &'static str) -> Result<TempDir, EmbeddedError> {
     folder.prefix("locklab-").permissions(Permissions::from_mode(0o700)).tempdir().map_err(failed)
 }
 
+/// A server may take seconds to listen on its port. A connection in `TIME_WAIT` keeps the kernel from
+/// assigning that port again meanwhile, and does not hinder a server that sets `SO_REUSEADDR`.
 fn free_address(program: &'static str) -> Result<SocketAddr, EmbeddedError> {
-    let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0));
-    let address = listener.and_then(|listener| listener.local_addr());
-    address.map_err(|source| EmbeddedError::Start { program, source })
+    let reserve = || {
+        let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0))?;
+        let address = listener.local_addr()?;
+        // Elsewhere, that connection would block a server that runs as another user.
+        if cfg!(target_os = "linux") {
+            let _client = TcpStream::connect(address)?;
+            listener.accept()?.0.shutdown(Shutdown::Both)?;
+        }
+        Ok(address)
+    };
+    reserve().map_err(|source| EmbeddedError::Start { program, source })
 }
 
 // Former names, kept for compatibility. Do not use them in new code.
@@ -309,6 +319,15 @@ pub use self::fake_clock as clock;
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    #[cfg(target_os = "linux")]
+    fn a_free_port_is_not_assigned_again_before_its_server_listens() {
+        // Among so many ports that are chosen at random, some are equal.
+        let addresses =
+            std::collections::BTreeSet::from_iter((0..400).map(|_| free_address("test").unwrap()));
+        assert_eq!(addresses.len(), 400);
+    }
 
     /// The fixes differ: one that takes too long may only need a machine with less to do.
     #[tokio::test(start_paused = true)]
