@@ -1,9 +1,10 @@
 //! A Redis server that a test configures and restarts.
 
-use std::process::Stdio;
+use std::{fs, thread};
 
 use reqwest::StatusCode;
 use serde_json::Value;
+use tempfile::NamedTempFile;
 use tokio::process::{Child, Command};
 
 use crate::support::{
@@ -37,7 +38,8 @@ pub async fn is_sold(server: &Server, lock: &str) {
 /// A Redis with custom settings, on a free port.
 pub struct StandaloneRedis {
     pub url: String,
-    _child: Child,
+    child: Child,
+    log: NamedTempFile,
     _port: Port,
 }
 
@@ -45,13 +47,27 @@ impl StandaloneRedis {
     pub fn start(settings: &[&str]) -> Self {
         let reserved = Port::take();
         let port = reserved.number().to_string();
+        let log = NamedTempFile::new().unwrap();
         let child = Command::new("redis-server")
             .args(settings)
             .args(["--port", &port, "--bind", "127.0.0.1", "--save", ""])
-            .stdout(Stdio::null())
+            .stdout(log.reopen().unwrap())
             .kill_on_drop(true)
             .spawn()
             .unwrap();
-        Self { url: format!("redis://127.0.0.1:{port}"), _child: child, _port: reserved }
+        Self { url: format!("redis://127.0.0.1:{port}"), child, log, _port: reserved }
+    }
+}
+
+impl Drop for StandaloneRedis {
+    fn drop(&mut self) {
+        if thread::panicking() {
+            let log = fs::read_to_string(&self.log).unwrap_or_default();
+            eprintln!(
+                "Redis at {} (exit status: {:?}) logged:\n{log}",
+                self.url,
+                self.child.try_wait()
+            );
+        }
     }
 }
