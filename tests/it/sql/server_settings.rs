@@ -248,7 +248,9 @@ async fn read_only_mysql_is_unhealthy() {
     assert_eq!(server.metric(up).await, 1.0);
     mysql.run("SET GLOBAL read_only = 1").await;
     let reason = expect_unavailable(&server, "mysql-row").await;
-    assert!(reason.contains("read-only") && reason.contains("1290"), "{reason}");
+    // The health check may notice the setting before a write fails.
+    let has_evidence = reason.contains("1290") || reason.contains("read_only is on");
+    assert!(reason.contains("read-only") && has_evidence, "{reason}");
     for lock in ["mysql-row", "mysql-lock"] {
         let reason = expect_unavailable(&admin, lock).await;
         assert!(reason.contains("read_only is on"), "{reason}");
