@@ -101,6 +101,8 @@ fn check_thread_limit() -> io::Result<()> {
 /// How long a scenario may take to show its results after a signal has stopped it. Another signal
 /// ends it at once.
 const REPORT_TIMEOUT: Duration = Duration::from_secs(5);
+/// `check-app` also stops the user's applications, and may have hundreds of pairs to report.
+const APP_REPORT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Builds the Tokio runtime for the command.
 fn runtime(cli: &Cli) -> io::Result<Runtime> {
@@ -127,7 +129,8 @@ async fn run_command(cli: Cli, matches: &ArgMatches) -> ExitCode {
         Command::Serve => match matches.subcommand() {
             Some((name @ (check::NAME | check_app::NAME), args)) => {
                 let run = if name == check::NAME { check::run } else { check_app::run };
-                run_scenario(&config, async |config| run(config, args).await).await
+                let timeout = if name == check::NAME { REPORT_TIMEOUT } else { APP_REPORT_TIMEOUT };
+                run_scenario(&config, timeout, async |config| run(config, args).await).await
             }
             _ => server_exit(server::run(&config, None).await),
         },
@@ -142,7 +145,7 @@ async fn run_command(cli: Cli, matches: &ArgMatches) -> ExitCode {
                 Some(args) => run_anomalies(config, args).await,
                 None => scenario::run(config, &requested).await,
             };
-            run_scenario(&config, run).await
+            run_scenario(&config, REPORT_TIMEOUT, run).await
         }
     };
     let code = result.unwrap_or_else(|(message, code)| {
@@ -160,6 +163,7 @@ async fn run_command(cli: Cli, matches: &ArgMatches) -> ExitCode {
 /// Runs a scenario. On a signal, it reports its results so far and stops its processes and servers.
 async fn run_scenario(
     config: &Config,
+    timeout: Duration,
     run: impl AsyncFnOnce(&Config) -> Result<u8, ScenarioError>,
 ) -> Result<u8, (String, u8)> {
     telemetry::start_log(config).map_err(|error| (error.to_string(), EXIT_USAGE))?;
@@ -175,7 +179,7 @@ async fn run_scenario(
         let notice = "stopping with partial results. To exit immediately, send the signal again";
         writeln!(io::stderr(), "{prefix}locklab: {notice}").ok();
         stop.cancel();
-        time::sleep(REPORT_TIMEOUT).await;
+        time::sleep(timeout).await;
     };
     let result = tokio::select! {
         biased;
