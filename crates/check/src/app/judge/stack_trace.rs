@@ -80,8 +80,7 @@ pub(crate) fn traces(output: &str, marker: &str) -> Vec<Vec<Frame>> {
         replacements.iter().fold(output.to_owned(), |text, (old, new)| text.replace(old, new));
     let tracebacks =
         output.split(TRACEBACK).skip(1).filter_map(|text| Some(text.split_once(marker)?.0));
-    let tracebacks =
-        tracebacks.map(|text| text.lines().rev().filter_map(python_frame).collect::<Vec<_>>());
+    let tracebacks = tracebacks.map(python_frames);
     // In a chain, the trace of the cause stops where the exception was wrapped.
     if let Some(longest) = tracebacks.max_by_key(Vec::len) {
         return vec![longest];
@@ -130,6 +129,19 @@ fn blocks(lines: &[&str]) -> Vec<(Range<usize>, Vec<Frame>)> {
         }
     }
     blocks
+}
+
+/// An error passes through the `yield` of a context manager, which has called nothing.
+fn python_frames(traceback: &str) -> Vec<Frame> {
+    let codes = traceback.lines().skip(1).chain([""]).map(str::trim_start);
+    let calls = traceback.lines().zip(codes).filter(|(_, code)| {
+        code.split(' ').next() != Some("yield")
+            || code.contains('(')
+            || code.starts_with("yield from")
+    });
+    let mut frames = Vec::from_iter(calls.filter_map(|(line, _)| python_frame(line)));
+    frames.reverse();
+    frames
 }
 
 fn python_frame(line: &str) -> Option<Frame> {
@@ -209,6 +221,12 @@ mod tests {
         #0 /v/c.php(5): PDO->prepare('a(b): c')\n#1 [internal function]: f()\n#2 /app/shop.php(9): run()\n";
     const JAVA: &str = "Exception in thread \"main\" java.sql.SQLException: MARK\n\tat org.pg.Query.run(Query.java:5)\n\tat Shop.buy(Shop.java:9)\n";
     const GO: &str = "panic: MARK\n\ngoroutine 1 [running]:\nmain.run()\n\t/v/db.go:5 +0x1d\nmain.buy()\n\t/app/shop.go:9\n";
+
+    #[test]
+    fn a_context_manager_is_no_caller() {
+        let lines = |code| traces(&PYTHON.replace("y()", code), "MARK")[0].len();
+        assert_eq!(["yield session", "yield from rows", "yield load()"].map(lines), [1, 2, 2]);
+    }
 
     #[test]
     fn each_language_names_its_exception_and_its_frames() {
