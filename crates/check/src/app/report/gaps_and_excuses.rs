@@ -120,7 +120,7 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
 /// What has ended the search of these pairs early.
 fn limit(pairs: &[&PairResult<'_>]) -> &'static str {
     let any = |test: fn(&PairResult<'_>) -> bool| pairs.iter().any(|pair| test(pair));
-    if any(|pair| pair.progress.is_unfinished) {
+    if any(|pair| pair.progress.is_unfinished && !pair.progress.is_out_of_time) {
         "an interruption"
     } else if any(|pair| pair.progress.is_out_of_time) {
         "--time"

@@ -163,13 +163,13 @@ impl<'a> Check<'a> {
             let Turn { operations, mut result, end, job, calibration, .. } = turn;
             let calibration = calibration.unwrap_or_default();
             is_complete &= end.is_some();
+            if let Some(pair) = result.as_mut().filter(|_| end.is_none()) {
+                pair.progress.is_out_of_time = is_time_up;
+            }
             let begun = result.as_mut().filter(|pair| pair.schedules() > 0 || !is_time_up);
             match (end, begun) {
                 (Some(end), _) => self.note_end(operations, end),
-                (None, Some(pair)) => {
-                    pair.progress.is_out_of_time = is_time_up;
-                    pair.progress.is_unfinished = !is_time_up;
-                }
+                (None, Some(pair)) => pair.progress.is_unfinished = !is_time_up,
                 (None, None) if self.count_unreached(&operations) => {
                     result.iter_mut().for_each(|pair| pair.skip = Some(Skip::OutOfTime));
                 }
