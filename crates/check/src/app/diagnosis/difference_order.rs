@@ -9,14 +9,14 @@ use crate::app::{
         },
         impact::{self, Impact},
     },
-    model::{step::StepIndex, table, word_lists},
+    model::{statement::parsed::Statement, step::StepIndex, table, word_lists},
 };
 
 /// Two longer values, such as times, say less than two amounts or two states.
 const PLAIN_MAX: usize = 28;
 
 pub(super) fn gravest_first(run: FailedRun<'_>, culprits: &[StepIndex]) -> Vec<RecordDiff> {
-    let statements = || culprits.iter().map(|step| &run.timeline[*step].statement);
+    let statements = Vec::from_iter(culprits.iter().map(|step| &run.timeline[*step].statement));
     let mut differences = run.harm.differences.clone();
     for difference in &mut differences {
         if let DiffKind::Changed { cells } = &mut difference.kind {
@@ -29,19 +29,31 @@ pub(super) fn gravest_first(run: FailedRun<'_>, culprits: &[StepIndex]) -> Vec<R
             });
         }
     }
-    differences.sort_by_cached_key(|difference| {
-let table = table::word(&difference.name);
-let is_written = statements().any(|statement| statement.target.as_ref() == Some(&table));
-let is_used = statements().any(|statement| statement.tables.contains(&table));
-let is_trace = !is_used && word_lists::QUEUES.has_part_of(&table) || difference.row.iter().any(|(_, value)| failed_run::marks_log_entry(value));
-(
-Impact::of(difference),
-difference.source == Source::Table,
-// Two new rows with different keys may have nothing to do with each other.
-difference.is_in_key(), !is_used, is_trace,
-// Several rows too many are more than the trace of one step.
-!matches!(difference.kind, DiffKind::Extra { count, serial_count } if count > serial_count + 1),
-!is_written, !matches!(difference.kind, DiffKind::Extra { .. }),
-)});
+    differences.sort_by_cached_key(|difference| rank(difference, &statements));
     differences
+}
+
+/// The least one leads. `statements` are those that the explanation blames.
+fn rank(difference: &RecordDiff, statements: &[&Statement]) -> impl Ord + use<> {
+    let table = table::word(&difference.name);
+    let is_written = statements.iter().any(|statement| statement.target.as_ref() == Some(&table));
+    let is_used = statements.iter().any(|statement| statement.tables.contains(&table));
+    let is_trace = !is_used && word_lists::QUEUES.has_part_of(&table)
+        || difference.row.iter().any(|(_, value)| failed_run::marks_log_entry(value));
+    let surplus = match difference.kind {
+        DiffKind::Extra { count, serial_count } => Some(count.saturating_sub(serial_count)),
+        _ => None,
+    };
+    (
+        Impact::of(difference),
+        difference.source == Source::Table,
+        // Two new rows with different keys may have nothing to do with each other.
+        difference.is_in_key(),
+        !is_used,
+        is_trace,
+        // Several rows too many are more than the trace of one step.
+        surplus <= Some(1),
+        !is_written,
+        surplus.is_none(),
+    )
 }

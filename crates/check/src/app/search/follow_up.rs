@@ -25,6 +25,9 @@ const LEADING: usize = 3;
 /// How many schedules a short trial runs besides the finding's own.
 const SHORT_TRIAL_SCHEDULES: usize = 2;
 
+const MISSING_LINES: &str =
+    "The time was up before every finding had its source lines. Raise --time to get them.";
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Task {
     SourceLines,
@@ -42,11 +45,9 @@ impl Check<'_> {
         }
         self.queue_trials();
         match context.within_time(Box::pin(self.locate_findings())).await {
-Some(located) => located?,
-None => context.notify(
-"The time was up before every finding had its source lines. Raise --time to get them.",
-),
-}
+            Some(located) => located?,
+            None => context.notify(MISSING_LINES),
+        }
         context.within_time(Box::pin(self.try_fixes(preview))).await.unwrap_or(Ok(()))
     }
 
