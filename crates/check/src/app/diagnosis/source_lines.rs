@@ -68,7 +68,14 @@ impl SourceLines {
             Some(fork) => Some(&trace[fork]).filter(|line| {
                 fork > start && (&line.file, line.line) != (&shown.file, shown.line)
             }),
-            None => trace[start..].iter().find(|line| shown.is_package && !is_beside(line, shown)),
+            None => {
+                let callers = trace[start..]
+                    .iter()
+                    .filter(|line| shown.is_package && !is_beside(line, shown));
+                // A library that calls back, as one for forms does, says less than the package's own code.
+                callers
+                    .min_by_key(|line| line.file.split('/').next() != shown.file.split('/').next())
+            }
         }
     }
 

@@ -14,13 +14,9 @@ pub(crate) fn stacks(run: &History, mut samples: Vec<Sample>) -> Vec<StepStack> 
     source_call_sites::resolve(run, &mut samples);
     let stacks = run.trace.iter().filter_map(|(traced, index)| {
         let sample = samples.iter().find(|sample| sample.step == Some(*index))?;
-        let tables = run.steps[*index].statement.tables.clone();
-        let is_redis = run.steps[*index].statement.kind == Kind::Redis;
-        Some(StepStack {
-            id: traced.id,
-            tables,
-            frames: sender(sample, &samples, is_redis)?.to_vec(),
-        })
+        let statement = &run.steps[*index].statement;
+        let frames = sender(sample, &samples, statement.kind == Kind::Redis)?;
+        Some(StepStack::new(traced.id, statement, frames.to_vec()))
     });
     stacks.collect()
 }

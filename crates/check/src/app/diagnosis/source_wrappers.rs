@@ -1,21 +1,35 @@
 //! Removes the application's own query wrappers from the stacks of a run.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::{
+    cell::LazyCell,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use crate::app::{
     diagnosis::{source_files, source_lines::SourceLines},
     model::{
         plan::Pause,
         stack::{Frame, Stack},
+        statement::parsed::Statement,
     },
     project::text_file,
 };
 
 pub(crate) struct StepStack {
     pub id: Pause,
-    /// Those of its statement.
+    /// Those of its statement, or else the routine that it calls.
     pub tables: BTreeSet<String>,
     pub frames: Stack,
+}
+
+impl StepStack {
+    pub(crate) fn new(id: Pause, statement: &Statement, frames: Stack) -> Self {
+        let mut tables = statement.tables.clone();
+        if tables.is_empty() {
+            tables.extend(statement.routine().map(str::to_lowercase));
+        }
+        Self { id, tables, frames }
+    }
 }
 
 /// The lines of the `wanted` steps. The other stacks show which code is generic.
@@ -32,12 +46,25 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
     let mut lines = SourceLines { was_tried: true, ..SourceLines::default() };
     for StepStack { id, tables, frames } in stacks.iter().filter(|stack| wanted.contains(&stack.id))
     {
+        let has_full_name = |frame: &Frame| {
+            let source = text_file::read(&frame.file).to_lowercase();
+            tables.iter().any(|table| source.contains(table))
+        };
+        // Where the code has the whole name, a part of it, such as `data`, proves nothing.
+        let is_spelled_out = LazyCell::new(|| frames.iter().any(has_full_name));
+        let knows_table = |frame: &Frame| {
+            if *is_spelled_out {
+                has_full_name(frame) || names_table(&code(frame), tables)
+            } else {
+                names_table(&text_file::read(&frame.file), tables)
+            }
+        };
         // Another method of a query builder is generic too, even if only one statement has used it.
         let is_generic = |frame: &Frame| {
             let is_in_layer =
                 !tables.is_empty() && wrappers.iter().any(|(file, _)| *file == frame.file);
             wrappers.contains(&(&frame.file, frame.line)) && !names_table(&code(frame), tables)
-                || is_in_layer && !names_table(&text_file::read(&frame.file), tables)
+                || is_in_layer && !knows_table(frame)
         };
         let skipped = frames.iter().position(|frame| !is_generic(frame)).unwrap_or_default();
         let mut trace = Vec::new();
@@ -111,7 +138,7 @@ mod tests {
     /// The first line of the first statement. Each has its table and its frames.
     fn first_line(statements: &[(&str, &[(&str, u32)])]) -> String {
         let frame = |(file, line): &(&str, u32)| Frame {
-            file: format!("/vendor/{file}"),
+            file: std::path::Path::new("/vendor").join(file).display().to_string(),
             line: *line,
             function: None,
         };
@@ -133,6 +160,24 @@ mod tests {
             ("carts", &[("db", 1), ("builder", 5), ("shop", 20)]),
         ]);
         assert_eq!(line, "shop:30");
+    }
+
+    #[test]
+    fn a_part_of_the_tables_name_does_not_make_a_wrapper_specific() {
+        let folder = tempfile::tempdir().unwrap();
+        let [layer, shop] =
+            [("layer", "connect(database)"), ("shop", "run('DELETE FROM order_data')")].map(
+                |(name, code)| {
+                    let path = folder.path().join(name);
+                    std::fs::write(&path, code).unwrap();
+                    path.display().to_string()
+                },
+            );
+        let line = first_line(&[
+            ("order_data", &[(&layer, 2), (&layer, 9), (&shop, 1)]),
+            ("users", &[(&layer, 2), (&shop, 5)]),
+        ]);
+        assert!(line.ends_with("shop:1"), "{line}");
     }
 
     #[test]

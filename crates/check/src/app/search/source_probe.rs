@@ -61,8 +61,8 @@ pub(super) async fn find(
             None => reject(runner, operations, run, traced).await?,
         };
         runner.probes.rejections.extend(path.map(|path| (path, frames.clone())));
-        let tables = run.steps[*index].statement.tables.clone();
-        stacks.extend(frames.map(|frames| StepStack { id: traced.id, tables, frames }));
+        let statement = &run.steps[*index].statement;
+        stacks.extend(frames.map(|frames| StepStack::new(traced.id, statement, frames)));
     }
     Ok(source_wrappers::source_lines(&stacks, &wanted))
 }

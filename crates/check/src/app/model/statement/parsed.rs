@@ -387,6 +387,14 @@ impl Statement {
         }
     }
 
+    /// The first function or procedure that an SQL statement without a table calls.
+    pub(crate) fn routine(&self) -> Option<&str> {
+        let is_call = self.tables.is_empty() && matches!(self.kind, Kind::Read | Kind::Write);
+        let (head, _) =
+            self.text.split_once('(').filter(|(head, _)| is_call && !head.contains('\''))?;
+        head.rsplit([' ', '.']).next().filter(|name| !name.is_empty())
+    }
+
     pub(crate) fn label(&self) -> Label {
         self.label
     }
