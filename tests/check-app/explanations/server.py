@@ -88,6 +88,66 @@ def touch(db: Connection) -> int:
     return 200
 
 
+def set_closed(db: Connection, is_closed: bool) -> int:
+    """No write depends on a read."""
+    one(db, "SELECT is_closed FROM shelves WHERE id = 1")
+    one(db, "SELECT shelf FROM books WHERE title = 'Emma'")
+    db.execute("UPDATE books SET shelf = %s WHERE title = 'Emma'", [3 if is_closed else 4])
+    db.execute("UPDATE shelves SET is_closed = %s WHERE id = 1", [is_closed])
+    return 200
+
+
+def disable(db: Connection) -> int:
+    return set_closed(db, True)
+
+
+def enable(db: Connection) -> int:
+    return set_closed(db, False)
+
+
+def discard(db: Connection) -> int:
+    """The counter invalidates a cache, and is right in any order."""
+    if one(db, "SELECT touched FROM counters"):
+        return 404
+    with db.transaction():
+        db.execute("DELETE FROM books WHERE title = 'Emma'")
+        db.execute("UPDATE counters SET touched = touched + 1 WHERE name = 'likes'")
+        db.execute("INSERT INTO invoices (order_id) VALUES (3)")
+    return 200
+
+
+def move(db: Connection) -> int:
+    """The update needs the guard, although only the insert leaves a difference."""
+    if one(db, "SELECT shelf FROM books WHERE title = 'Emma'") != 2:
+        return 409
+    db.execute("UPDATE books SET shelf = 1 WHERE title = 'Emma'")
+    db.execute("INSERT INTO invoices (order_id) VALUES (4)")
+    one(db, "SELECT count(*) FROM invoices WHERE order_id = 4")
+    return 200
+
+
+def shift(db: Connection) -> int:
+    with db.transaction():
+        db.execute("UPDATE counters SET total = total + 1 WHERE name = 'likes'")
+        db.execute("UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'")
+    return 200
+
+
+def shift_all(db: Connection) -> int:
+    """No value shows that it locks the rows of `shift`."""
+    with db.transaction():
+        db.execute("UPDATE books SET shelf = shelf + 1 WHERE title LIKE 'E%'")
+        db.execute("UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'")
+    return 200
+
+
+def add_book(db: Connection) -> int:
+    if ("Persuasion",) in db.execute("SELECT title FROM books").fetchall():
+        return 400
+    db.execute("INSERT INTO books VALUES ('Persuasion', 2)")
+    return 201
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"])).decode()

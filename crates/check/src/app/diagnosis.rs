@@ -10,6 +10,7 @@ mod failed_run;
 mod failures;
 pub(crate) mod fingerprint;
 mod locks;
+pub(crate) mod other_order;
 mod ranking;
 mod source_call_sites;
 pub(crate) mod source_files;

@@ -236,6 +236,13 @@ impl Schedule {
             () if says("changed the key before") => {
                 names(from) && from.ended < self.committed_at(missed) && from.ended < to.ended
             }
+            () if says("ran between two writes") => {
+                names(missed)
+                    && read.has_effect()
+                    && read.ended < missed.ended
+                    && missed.ended < to.ended
+                    && to.is_write()
+            }
             () if says("came first at one write") => {
                 names(read) && read.ended < missed.ended && from.ended < to.ended
             }

@@ -8,6 +8,7 @@ use crate::app::{
         difference_order,
         explanation::Explanation,
         failed_run::{self, FailedRun},
+        other_order::{self, OtherOrder},
         ranking::{self, Cycle},
     },
     judge::{
@@ -43,6 +44,7 @@ pub(crate) struct Diagnosis {
     pub other_cycles: Vec<[StepIndex; 4]>,
     /// The differences of the harm, the gravest first.
     pub differences: Vec<RecordDiff>,
+    pub other_order: Option<OtherOrder>,
 }
 
 impl Diagnosis {
@@ -74,13 +76,13 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
     steps.extend(cycle.iter().flat_map(|edge| [edge.from, edge.to]));
 
-    let differences = difference_order::gravest_first(failed, &culprits);
-    steps.extend(
-        differences
-            .first()
-            .into_iter()
-            .flat_map(|first| failed_run::damaging_writes(&timeline, first)),
-    );
+    // What follows an unchecked write is only one of its consequences.
+    let causes = if anomaly == Some(Anomaly::UncheckedResult) { &culprits[..1] } else { &culprits };
+    let differences = difference_order::gravest_first(failed, causes);
+    let other_order = other_order::of(harm, run, differences.first(), baseline);
+    let shown =
+        differences.first().into_iter().chain(other_order.iter().flat_map(|it| &it.difference));
+    steps.extend(shown.flat_map(|difference| failed_run::damaging_writes(&timeline, difference)));
 
     let is_notable = |step: &StepIndex| {
         timeline[*step].reply.conflict().is_some() || timeline[*step].tampering.is_some()
@@ -91,7 +93,17 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     steps.extend(triggers.filter(|step| timeline[*step].statement.is_deferred_triggers()));
     steps.extend(ends);
     let other_cycles = cycles.iter().filter(|_| !cycle.is_empty()).map(Cycle::steps).collect();
-    Diagnosis { anomaly, explanation, culprits, steps, cycle, other_cycles, differences }
+
+    Diagnosis {
+        anomaly,
+        explanation,
+        culprits,
+        steps,
+        cycle,
+        other_cycles,
+        differences,
+        other_order,
+    }
 }
 
 /// The steps around the pause, and those that use the tables that differ.

@@ -118,6 +118,7 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::GapLock, InDeadlock(deadlock::gap_lock)),
     (Anomaly::LockUpgrade, InDeadlock(deadlock::lock_upgrade)),
     (Anomaly::LockOrder, InDeadlock(deadlock::lock_order)),
+    (Anomaly::LockOrder, InDeadlock(deadlock::table_order)),
     (Anomaly::StaleCache, InCycle(cycle::stale_cache)),
     (Anomaly::UncheckedResult, InCycle(locks::ignored_refusal)),
     (Anomaly::JobBeforeCommit, InCycle(cycle::job_before_commit)),

@@ -2,8 +2,9 @@
 
 use crate::app::{
     diagnosis::{
+        difference_order,
         explanation::{Advice, Explanation},
-        failed_run::FailedRun,
+        failed_run::{self, FailedRun},
         ranking::Cycle,
     },
     judge::graph::DependencyKind,
@@ -40,7 +41,9 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
         _ => return None,
     };
     let [victim, rival] = [back.to, back.from].map(|step| run.timeline.actor(step));
-    Some((format!("{victim}'s {event}, because {rival} came first"), advice))
+    let table = step.statement.target.as_ref().or(step.statement.main_table.as_ref());
+    let place = table.map(|table| format!(" in {table}")).unwrap_or_default();
+    Some((format!("{victim}'s {event}{place}, because {rival} came first"), advice))
 }
 
 pub(super) fn handled_conflict(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
@@ -82,7 +85,10 @@ pub(super) fn unchecked_write(run: FailedRun<'_>, cycle: Cycle) -> Option<Explan
     // An insert after an update that found nothing, or the reverse, is how code falls back.
     let falls_back = !statement.is_locking()
         && later.clone().any(|later| timeline[later].statement.target == statement.target);
-    let next = later.clone().find(|later| run.is_harmful(*later)).or_else(|| later.next());
+    let leaves =
+        |difference| later.clone().find(|later| failed_run::writes(&timeline[*later], &difference));
+    let gravest = difference_order::gravest_first(run, &[]).into_iter().find_map(leaves);
+    let next = gravest.or_else(|| later.next());
     let has_stopped = next.is_none() && (victim.is_worker() || reply.is_error());
     // Stopping there would not undo a harm that was already done.
     let is_done = |write: StepIndex| {
@@ -155,7 +161,8 @@ pub(super) fn interleaved_writes(run: FailedRun<'_>, cycle: Cycle) -> Option<Exp
     let Cycle { out, back } = cycle;
     let timeline = run.timeline;
     if out.kind == DependencyKind::ReadWrite
-        || [out.to, back.to].iter().any(|step| timeline[*step].is_read())
+        || timeline[back.to].is_read()
+        || timeline[out.to].is_read() && timeline.time(out.to) > timeline.time(back.to)
     {
         return None;
     }
@@ -165,6 +172,10 @@ pub(super) fn interleaved_writes(run: FailedRun<'_>, cycle: Cycle) -> Option<Exp
         [Kind::Redis, Kind::Redis] => Advice::OneRedisTransaction,
         _ => Advice::LockAcrossWrites,
     };
-    let cause = format!("{victim} came first at one write, and {rival} at another.");
+    let cause = if timeline[out.to].is_read() {
+        format!("{rival} ran between two writes of {victim}, and saw only the first.")
+    } else {
+        format!("{victim} came first at one write, and {rival} at another.")
+    };
     Some(Explanation::new(cause, advice).at(&[out.from, back.to]))
 }

@@ -77,11 +77,28 @@ fn opposite_locks(
     // A session's lock needs no transaction.
     let [own, rival] =
         [0, 1].map(|side| timeline.before(cycle[side]).find(|it| locks_row(*it, cycle[1 - side])));
-    let explanation = Explanation::new(
-        "The two take the same locks in opposite orders, so each waits for the other.",
-        Advice::SortLocks,
-    );
-    Some(explanation.at(&[own?, cycle[0]]).beside([rival?, cycle[1]]))
+    Some(in_opposite_orders([own?, rival?], cycle))
+}
+
+/// Each has written the table at which the other one waits. A pattern or a join hides which rows.
+pub(super) fn table_order(
+    FailedRun { timeline, .. }: FailedRun<'_>,
+    cycle: Waits,
+) -> Option<Explanation> {
+    let [own, rival] = [0, 1].map(|side| {
+        let table = timeline[cycle[1 - side]].statement.target.as_ref()?;
+        timeline.before(cycle[side]).rfind(|write| {
+            timeline[*write].statement.target.as_ref() == Some(table)
+                && timeline[*write].has_effect()
+                && timeline.share_transaction(*write, cycle[side])
+        })
+    });
+    Some(in_opposite_orders([own?, rival?], cycle))
+}
+
+fn in_opposite_orders([own, rival]: [StepIndex; 2], [aborted, waiter]: Waits) -> Explanation {
+    let cause = "The two take the same locks in opposite orders, so each waits for the other.";
+    Explanation::new(cause, Advice::SortLocks).at(&[own, aborted]).beside([rival, waiter])
 }
 
 /// Both lock a row that does not exist, and then insert it.

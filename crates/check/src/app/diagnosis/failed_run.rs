@@ -15,7 +15,7 @@ use crate::app::{
     },
     model::{
         ids::Role,
-        statement::sql_facts::Verb,
+        statement::sql_facts::{Kind, Verb},
         step::{Step, StepIndex},
         table, word_lists,
     },
@@ -51,6 +51,21 @@ impl FailedRun<'_> {
         let is_same =
             |step: &Step| step.statement.label() == own.statement.label() && step.has_effect();
         self.as_second(write).is_some_and(|run| !run.steps_of(own.role()).any(is_same))
+    }
+
+    /// Whether an operation makes the very same writes when it comes second. What it has
+    /// read then decides nothing.
+    pub(super) fn writes_blindly(&self, role: Role) -> bool {
+        let [own, second] =
+            [self.timeline.run, self.serial[usize::from(role == Role::A)]].map(|run| {
+                let writes = run.steps_of(role).filter(|step| {
+                    step.statement.may_change() && step.statement.kind != Kind::Redis
+                });
+                let writes = writes.map(|step| (&step.statement.full_text, step.has_effect()));
+                (run.outcome.succeeded.contains(&role), Vec::from_iter(writes))
+            });
+        // A shortened value may differ unseen.
+        own == second && own.1.iter().all(|(text, _)| !text.contains('…'))
     }
 
     /// Whether a write that was turned down is so in a serial run too, where its operation goes on and
@@ -132,7 +147,7 @@ pub(super) fn writes_log_entry(step: &Step) -> bool {
 }
 
 /// Whether a statement is of the kind that can have caused a difference.
-fn writes(step: &Step, difference: &RecordDiff) -> bool {
+pub(super) fn writes(step: &Step, difference: &RecordDiff) -> bool {
     let statement = &step.statement;
     match difference.source {
         Source::Reply => false,

@@ -20,6 +20,7 @@ use crate::app::{
         timeline::{Time, Timeline},
     },
     model::{
+        ids::Role,
         overlap::{Access, Overlap, overlap},
         statement::{reply::Reply, sql_facts::Kind},
         step::{Step, StepIndex},
@@ -127,7 +128,9 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
         .filter(|diff| !matches!(diff.kind, DiffKind::Extra { .. }));
     let damaging =
         wrong_row.map(|diff| failed_run::damaging_writes(timeline, &diff)).unwrap_or_default();
-    let ranker = Ranker { run, harmful, routine, damaging, lacking_row, harmed_at };
+    let is_blind = |role: &Role| !run.has_right_data() && run.writes_blindly(*role);
+    let blind = Role::OPERATIONS.into_iter().filter(is_blind).collect();
+    let ranker = Ranker { run, harmful, blind, routine, damaging, lacking_row, harmed_at };
     let mut ranked = Vec::new();
     let mut preferred = None;
     for &out in &edges {
@@ -155,8 +158,11 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
         }
     }
     let greatest = ranked.iter().max_by_key(|(rank, _)| rank).map(|(_, cycle)| *cycle);
-    let best =
-        preferred.map(|(_, cycle)| cycle).into_iter().chain(greatest).map(|Cycle { out, back }| {
+    let best = preferred
+        .map(|(_, cycle)| through_overwrite(cycle, &edges, timeline))
+        .into_iter()
+        .chain(greatest)
+        .map(|Cycle { out, back }| {
             // Of two stale reads, the one that a write follows shows the mistake.
             let is_acted_on = |read| timeline.after(read).any(|later| timeline[later].has_effect());
             let is_reversed = back.kind == ReadWrite
@@ -166,6 +172,21 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
             if is_reversed { Cycle { out: back, back: out } } else { Cycle { out, back } }
         });
     best.chain(through_harm(ranked)).collect()
+}
+
+/// If the victim goes on to write the very row that it has missed, a fix belongs at that write.
+fn through_overwrite(cycle: Cycle, edges: &[Dependency], timeline: &Timeline<'_>) -> Cycle {
+    let Cycle { out, back } = cycle;
+    let overwrite = edges.iter().find(|edge| {
+        (edge.kind, edge.from) == (WriteWrite, out.to)
+            && (edge.overlap == Overlap::Certain || edge.to == back.to)
+            && timeline.after(out.from).any(|later| later == edge.to)
+    });
+    let is_detour = out.kind == ReadWrite
+        && back.kind != WriteRead
+        && back.from != out.to
+        && timeline[back.to].statement.kind != Kind::Redis;
+    Cycle { out, back: *overwrite.filter(|_| is_detour).unwrap_or(&back) }
 }
 
 /// Of the stale reads before one write, only the last counts. An accepted entry for an earlier one
@@ -196,6 +217,8 @@ fn inserts_sought_row(write: &Step, read: &Step) -> bool {
 struct Ranker<'a> {
     run: FailedRun<'a>,
     harmful: BTreeSet<StepIndex>,
+    /// The operations whose writes do not depend on what they have missed.
+    blind: BTreeSet<Role>,
     /// The writes that are turned down without concurrency too.
     routine: BTreeSet<StepIndex>,
     /// The write that left the gravest wrong row, unless that is one too many.
@@ -223,16 +246,28 @@ impl Ranker<'_> {
                 && (last.statement.target != earlier.statement.target
                     || self.run.timeline.time(back.to) > self.harmed_at);
         let Rank { precedes_harm, relevance, is_decisive, form, certainty, position } = rank;
+        let timeline = self.run.timeline;
+        let is_unused = read.is_read() && self.blind.contains(&read.role());
+
+        // A write that changed no row has told the victim of the conflict.
+        let is_unchecked = last.is_void_write()
+            && timeline.after(back.to).any(|later| self.harmful.contains(&later));
+        let is_symmetric = form == Form::WriteSkew
+            && missed.statement.label() == last.statement.label()
+            && read.statement.label() == earlier.statement.label()
+            && timeline.twin(out.from) == Some(back.from);
         // The writes after the first one often only log it.
         let (is_paused, [read_at, written_at], missed_at) = position;
         let position = (is_paused, read_at, Reverse(written_at), missed_at);
         (
             precedes_harm,
-            !is_routine,
-            (relevance.has_evidence, relevance.is_direct, !is_aside, relevance.touches_harm),
+            !is_routine && !is_unused,
+            (relevance.has_evidence, relevance.is_direct, !is_aside),
+            relevance.touches_harm || is_unchecked,
             !is_detour,
-            is_decisive,
+            (is_unchecked, is_decisive),
             form,
+            is_symmetric,
             is_damaging,
             certainty,
             reads_row,

@@ -77,7 +77,7 @@ impl<'a> StaleRead<'a> {
     /// Adds the steps that every explanation of a stale read shows.
     pub(super) fn complete(self, explanation: Explanation) -> Explanation {
         let Self { timeline, read, write, missed, .. } = self;
-        let mut culprits = BTreeSet::from_iter(self.stale_reads());
+        let mut culprits = BTreeSet::from_iter(self.stale_reads().filter(|_| !self.is_hidden));
         culprits.extend(&explanation.culprits);
         let twins = [read, write].into_iter().filter_map(|step| timeline.twin(step));
         let is_alternative = |edge: &&Dependency| {
@@ -114,10 +114,16 @@ impl<'a> StaleRead<'a> {
             edge.to == self.missed
                 && self.timeline.time(edge.from) < self.timeline.time(self.write)
                 && self.timeline[edge.from].is_read()
+                && (edge.from == self.read
+                    || self.timeline[edge.from].statement.routine().is_none())
                 && (returns_row(edge) || !self.has_found_row())
                 && (edge.overlap == Overlap::Certain || self.run.graph.has_evidence(edge))
         };
-        self.misses().filter(is_alike).map(|edge| edge.from).take(READS_MAX)
+        let mut texts = BTreeSet::new();
+        let reads = self.misses().filter(is_alike).map(|edge| edge.from);
+        reads
+            .filter(move |read| texts.insert(&self.timeline[*read].statement.full_text))
+            .take(READS_MAX)
     }
 
     /// Those of the read, the write and the missed write.
@@ -194,8 +200,10 @@ pub(super) fn check_inside_write(stale: StaleRead<'_>) -> Option<Explanation> {
     let [statement, ..] = stale.statements();
     let is_guarded_insert = statement.is_insert() && statement.facts.has_not_exists;
     let advice = if is_guarded_insert { Advice::ConstraintForCheck } else { Advice::LockInCheck };
+    let subject =
+        statement.routine().map_or("statement".to_owned(), |name| format!("call of {name}"));
     let cause = format!(
-        "{victim}'s statement makes a check of its own, and began before {rival}'s write was committed."
+        "{victim}'s {subject} makes a check of its own, and began before {rival}'s write was committed."
     );
     stale.is_hidden.then(|| stale.explain(cause, advice).trying([Candidate::Serializable]))
 }
@@ -325,8 +333,15 @@ pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     if back.kind != DependencyKind::ReadWrite || shared >= Overlap::Possible || is_rewritten {
         return None;
     }
+    let subject = |read: StepIndex, write: StepIndex| {
+        let table = timeline[write].statement.target.as_ref();
+        let named = table.filter(|table| timeline[read].statement.tables.contains(*table));
+        named.map(|table| format!(" of {table}")).unwrap_or_default()
+    };
+    let own = subject(stale.read, missed);
+    let other = Some(subject(back.from, back.to)).filter(|other| *other != own).unwrap_or_default();
     let cause = format!(
-        "{victim}'s read missed {rival}'s write, and {rival}'s read missed {victim}'s. They wrote different rows."
+        "{victim}'s read{own} missed {rival}'s write, and {rival}'s read{other} missed {victim}'s. They wrote different rows."
     );
     if reader.facts.aggregates.contains(&Aggregate::Max) && writer.is_insert() {
         return Some(stale.explain(cause, Advice::Sequence));
@@ -356,7 +371,17 @@ pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
 }
 
 pub(super) fn check_then_act(stale: StaleRead<'_>) -> Option<Explanation> {
-    Some(with_row_lock(stale, format!("{}, and acted on the old value.", stale.premise())))
+    let cause = format!("{}, and acted on the old value.", stale.premise());
+    let [_, writer, missed] = stale.statements();
+    let is_duplicate = stale.timeline[stale.write].reply.conflict() == Some(Conflict::Constraint)
+        && writer.is_insert()
+        && missed.is_insert()
+        && stale.timeline.has_failed(stale.write);
+    Some(if is_duplicate && stale.run.is_refused_serially(stale.write) {
+        stale.explain(cause, Advice::RefuseAfterViolation)
+    } else {
+        with_row_lock(stale, cause)
+    })
 }
 
 fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {

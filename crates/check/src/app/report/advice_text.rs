@@ -157,7 +157,7 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
             "Change the total relative to its stored value, as in `SET n = n + 1`. Or lock the row of {table} with `FOR UPDATE` first, and compute and store the total in that transaction."
         ),
         Advice::UniqueConstraint { table, columns } => &format!(
-            "If only one such row may exist, add a unique constraint on {table} ({}), and handle its violation.",
+            "If only one such row may exist, add a unique constraint on {table} ({}), and handle its violation. Exempt any value that may repeat, such as an empty one.",
             columns.join(", ")
         ),
     };

@@ -197,6 +197,9 @@ pub(super) struct FindingContent {
     #[serde(skip)]
     pub summary: String,
     pub differences: Vec<DifferenceContent>,
+    /// How the run differs from the other serial order, if the title holds only for one.
+    #[serde(skip)]
+    pub other_order: Option<String>,
     /// The rows of `--invariant`, or what an operation printed when it failed.
     pub excerpts: Vec<Excerpt>,
     /// The heading of each column of the steps.
@@ -316,6 +319,9 @@ pub(super) struct Line {
     /// Ever shorter forms of the statement, if it is a part of the conflict.
     #[serde(skip)]
     pub outlines: Vec<String>,
+    /// For example, "Write to orders".
+    #[serde(skip)]
+    pub action: String,
     /// Whether the explanation blames it.
     #[serde(skip)]
     pub is_culprit: bool,

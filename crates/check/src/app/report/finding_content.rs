@@ -74,6 +74,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         title: finding_title::title(finding, operations, &differences),
         summary: finding_title::summary(finding, operations),
         differences,
+        other_order: finding_title::other_order(finding),
         excerpts: if harm.verdict == Verdict::Order {
             Vec::new()
         } else {

@@ -6,7 +6,7 @@ use crate::{
     app::{
         model::verdict::{Severity, Verdict},
         report::{
-            content::{Excerpt, FindingContent},
+            content::{DifferenceContent, Excerpt, FindingContent},
             short_names::ShortNames,
             steps_text,
             text_writer::{INDENT, Verbosity, Writer},
@@ -84,17 +84,17 @@ impl FindingText<'_> {
             _ if self.is_compact => [1, 1, 0],
             _ => [DIFFERENCES_MAX, PAIRS_MAX, DIFFERENCES_MAX],
         };
-        let mut remarks = Vec::from_iter(
-            finding
-                .differences
-                .iter()
-                .skip(1)
-                .map(|it| format!("{}.", if self.is_compact { &it.summary } else { &it.text })),
-        );
+        let text = |it: &DifferenceContent| {
+            // Without its row, it would contradict the title.
+            let needs_row = it.difference.name == finding.differences[0].difference.name;
+            format!("{}.", if self.is_compact && !needs_row { &it.summary } else { &it.text })
+        };
+        let mut remarks = Vec::from_iter(finding.differences.iter().skip(1).map(text));
         let more = remarks.split_off(remarks.len().min(differences_max)).len();
         if let Some(last) = remarks.last_mut().filter(|_| more > 0) {
             *last += &format!(" ({more} more)");
         }
+        remarks.extend(finding.other_order.clone());
         remarks.extend(finding.relevance().map(str::to_owned));
         remarks.extend(finding.other_pairs(self.names, pairs_max));
         remarks.extend(

@@ -1,9 +1,12 @@
 //! Puts the harm of a finding into words.
 
+use std::{collections::BTreeSet, mem};
+
 use locklab_report::counted;
 
 use crate::{
     app::{
+        diagnosis::other_order::OtherOrder,
         judge::{
             comparison::{
                 record::{CALL_ORDER, Source},
@@ -42,9 +45,11 @@ pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
         _ => "one after the other",
     };
     let mut contents: Vec<DifferenceContent> = Vec::new();
+    let mut seen = BTreeSet::new();
+    let mut order = nearest_order(finding);
     for difference in finding.diagnosis.differences.clone() {
-        let text = describe(&difference, contrast);
-        if !contents.iter().any(|it| it.text == text) {
+        if seen.insert(describe(&difference, contrast, "")) {
+            let text = describe(&difference, contrast, &mem::take(&mut order));
             contents.push(DifferenceContent {
                 text,
                 summary: describe_briefly(&difference),
@@ -55,7 +60,14 @@ pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
     contents
 }
 
-fn describe(difference: &RecordDiff, contrast: &str) -> String {
+/// Empty if the title holds for both orders.
+fn nearest_order(finding: &Finding) -> String {
+    let first = finding.diagnosis.other_order.as_ref().map(|other| other.first.other().letter());
+    first.map(|first| format!(" (if {first} runs first)")).unwrap_or_default()
+}
+
+/// `contrast` precedes the serial value, and `order` follows it.
+fn describe(difference: &RecordDiff, contrast: &str, order: &str) -> String {
     let name = shorten(&difference.name, 60);
     let values = difference.row.iter().filter(|(_, it)| !it.is_empty()).take(COLUMNS_MAX);
     let row = values
@@ -64,10 +76,12 @@ fn describe(difference: &RecordDiff, contrast: &str) -> String {
         .join(", ");
     match &difference.kind {
         DiffKind::Extra { count, serial_count } | DiffKind::Missing { count, serial_count } => {
-            format!("{}; {contrast}, {serial_count}", amount(difference, *count))
+            format!("{}; {contrast}, {serial_count}{order}", amount(difference, *count))
         }
-        DiffKind::Deleted => format!("{name} lost its row ({row}); {contrast}, it stays"),
-        DiffKind::Kept => format!("{name} still has its row ({row}); {contrast}, it is gone"),
+        DiffKind::Deleted => format!("{name} lost its row ({row}); {contrast}, it stays{order}"),
+        DiffKind::Kept => {
+            format!("{name} still has its row ({row}); {contrast}, it is gone{order}")
+        }
         DiffKind::Changed { cells }
             if difference.source == Source::Call
                 && cells.iter().all(|cell| cell.column == CALL_ORDER) =>
@@ -90,7 +104,7 @@ fn describe(difference: &RecordDiff, contrast: &str) -> String {
                     counted(count as u64, "more value differs", "more values differ")
                 ),
             };
-            texts[..shown].join(". ") + &more
+            texts[..shown].join(". ") + order + &more
         }
     }
 }
@@ -191,6 +205,16 @@ pub(super) fn title(
     }
 }
 
+/// Why the serial order that the title does not name is no match either.
+pub(super) fn other_order(finding: &Finding) -> Option<String> {
+    let OtherOrder { first, refused, difference } = finding.diagnosis.other_order.as_ref()?;
+    let first = first.letter();
+    Some(match refused {
+        Some(role) => format!("If {first} runs first, {} is refused.", role.letter()),
+        None => describe(difference.as_ref()?, &format!("if {first} runs first"), "") + ".",
+    })
+}
+
 /// What follows the names of the operations in a list of findings.
 pub(super) fn summary(finding: &Finding, operations: &OperationPair<'_>) -> String {
     let Finding { harm, run, diagnosis, .. } = finding;
@@ -212,7 +236,7 @@ pub(super) fn summary(finding: &Finding, operations: &OperationPair<'_>) -> Stri
 
 /// The name of the verdict, and what happened. `first` is the gravest difference.
 fn describe_harm(
-    Finding { harm, run, .. }: &Finding,
+    finding @ Finding { harm, run, .. }: &Finding,
     operations: &OperationPair<'_>,
     first: Option<String>,
     name: &dyn Fn(Role) -> String,
@@ -237,7 +261,9 @@ fn describe_harm(
             let text = match (first, refused) {
                 (Some(first), Some(_)) if failed.is_none() => format!("{both}. {first}"),
                 (Some(first), _) => first,
-                (None, Some(_)) if failed.is_none() => format!("{both}. The data is right"),
+                (None, Some(_)) if failed.is_none() => {
+                    format!("{both}{}. The data is right", nearest_order(finding))
+                }
                 (None, _) => "no serial order ends as this schedule does".to_owned(),
             };
             (label, text)

@@ -99,6 +99,7 @@ fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Marku
             @if finding.differences.len() > 1 {
                 ul.differences { @for it in &finding.differences[1..] { li { (it.text) "." } } }
             }
+            @if let Some(order) = &finding.other_order { p { (order) } }
             @if let Some(relevance) = finding.relevance() { p { (relevance) } }
             @if let Some(pairs) = finding.other_pairs(names, usize::MAX) { p { (pairs) } }
             @for title in &finding.other_harms { p { "Also: " (title) } }

@@ -5,6 +5,7 @@ use std::iter;
 
 use crate::{
     app::{
+        diagnosis::analysis::Diagnosis,
         judge::{
             comparison::{
                 record::Source,
@@ -63,7 +64,9 @@ pub(super) fn finding(finding: &Finding, project: &Project) -> Finding {
 /// A copy with masked differences, which suffices for a title.
 pub(super) fn harm(finding: &Finding, secrets: &Secrets) -> Finding {
     let mut masked = finding.clone();
-    for difference in masked.harm.differences.iter_mut().chain(&mut masked.diagnosis.differences) {
+    let Diagnosis { differences, other_order, .. } = &mut masked.diagnosis;
+    let other = other_order.iter_mut().flat_map(|order| &mut order.difference);
+    for difference in masked.harm.differences.iter_mut().chain(differences).chain(other) {
         mask_difference(difference, &finding.run, secrets);
     }
     masked

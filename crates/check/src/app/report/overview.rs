@@ -76,7 +76,7 @@ pub(super) fn write(
         let source = finding.culprit().and_then(|line| line.source.last());
         if let Some(SourceLine { file, line, .. }) = source.filter(|_| index >= EXPLAINED_MAX) {
             let paths = [file, file.rsplit('/').next().unwrap_or(file)];
-            let mut located = paths.into_iter().map(|path| format!("{text} ({path}:{line})"));
+            let mut located = paths.into_iter().map(|path| format!("{text} (see {path}:{line})"));
             text = located.find(|it| height(it) <= height(&text).max(lines_max)).unwrap_or(text);
         }
         writer.wrapped(0, indent, &text, Style::new());
@@ -86,34 +86,29 @@ pub(super) fn write(
     }
 }
 
+/// The cause, and the first and the last step that it blames: a fix must span them.
 fn write_cause(writer: &mut Writer, finding: &FindingContent, indent: usize) {
     finding.cause.iter().for_each(|cause| writer.paragraph(indent, cause, Style::new()));
-    if let Some(line) = finding.culprit() {
-        let room = writer.width - indent;
-        steps_text::write_origin(
-            writer,
-            indent,
-            &blamed_lines(finding)
-                .or_else(|| line.origin())
-                .unwrap_or_else(|| elide(line.outline(room), room)),
-        );
+    let mut culprits = finding.conflict.iter().filter(|line| line.is_culprit);
+    let room = writer.width - indent;
+    for line in [culprits.next(), culprits.next_back()].into_iter().flatten() {
+        let text = match &line.source[..] {
+            [] => elide(line.outline(room), room),
+            sources => format!("{} at {}", line.action, locations(sources)),
+        };
+        steps_text::write_origin(writer, indent, &text);
     }
 }
 
-/// The lines of all steps that the explanation blames, if they are several: a fix must span them.
-fn blamed_lines(finding: &FindingContent) -> Option<String> {
-    let culprits = finding.conflict.iter().filter(|line| line.is_culprit);
-    let mut sources = Vec::from_iter(culprits.filter_map(|line| {
-        // A helper's caller says more, unless it is in another package.
-        let package = line.source.first()?.file.split('/').next();
-        line.source
-            .iter()
-            .rfind(|source| !source.is_package || source.file.split('/').next() == package)
-    }));
-    sources.dedup();
-    let files = sources.chunk_by(|one, other| one.file == other.file).map(|lines| {
-        let numbers = lines.iter().map(|source| source.line.to_string());
-        format!("{}:{}", lines[0].file, list(numbers.collect()))
+/// For example, "db.py:7, from line 31".
+fn locations(sources: &[SourceLine]) -> String {
+    let mut previous = None;
+    let texts = sources.iter().map(|SourceLine { file, line, .. }| {
+        if previous.replace(file) == Some(file) {
+            format!("line {line}")
+        } else {
+            format!("{file}:{line}")
+        }
     });
-    (sources.len() > 1).then(|| Vec::from_iter(files).join(", then "))
+    Vec::from_iter(texts).join(", from ")
 }

@@ -26,6 +26,8 @@ pub(super) struct Focus {
     pub columns: Vec<String>,
     /// The columns by which rows are selected.
     pub keys: BTreeSet<String>,
+    /// Those by which a blamed read has looked for a row in vain.
+    pub sought: BTreeSet<String>,
 }
 
 /// Ever shorter forms of a statement. There is at least one.
@@ -138,7 +140,10 @@ impl Outliner<'_> {
         .join(", ");
         // A lone call, such as that of a lock, is all that its statement does.
         let is_call = items.len() == 1 && list.iter().any(|node| node.is("("));
-        let fits = text.len() <= SELECT_LIST_MAX && (items.len() == 1 || !self.is_brief());
+        // Without their tables, several stars say nothing.
+        let is_plain = !self.is_brief() && !text.contains("*, *");
+        let fits = text.len() <= SELECT_LIST_MAX && (items.len() == 1 || is_plain);
+
         if is_call || fits { text } else { GAP.to_owned() }
     }
 
@@ -192,9 +197,15 @@ impl Outliner<'_> {
                 !has_id(name),
             )
         });
-        kept.extend(cells.iter().position(|(name, value)| {
-            has_id(name) && value.iter().any(|node| node.token.is_value && !node.is("null"))
-        }));
+        // The row is identified by what the check has looked for, or else by an id.
+        let is_sought = |name: &[Node]| {
+            name.iter().any(|node| self.focus.sought.contains(&node.token.text.to_lowercase()))
+        };
+        let keys = cells.iter().enumerate().filter(|(_, (name, value))| {
+            (is_sought(name) || has_id(name))
+                && value.iter().any(|node| node.token.is_value && !node.is("null"))
+        });
+        kept.extend(keys.min_by_key(|(_, (name, _))| !is_sought(name)).map(|(index, _)| index));
         let later = more.iter().filter_map(|node| node.group.as_deref()).map(sql_tree::items);
         let rows = iter::once(row).chain(later.filter(|row| row.len() == names.len())).take(3);
         let mut rows =
@@ -290,7 +301,12 @@ mod tests {
         of(
             &statement,
             Dialect::Postgres,
-            &Focus { tables, columns: vec!["state".to_owned()], ..Focus::default() },
+            &Focus {
+                tables,
+                columns: vec!["state".to_owned()],
+                sought: ["code".to_owned()].into(),
+                ..Focus::default()
+            },
         )
     }
 
@@ -301,6 +317,14 @@ mod tests {
         assert_eq!(
             outlines(sql)[0],
             "SELECT state FROM orders WHERE id = 7 AND due < '1' AND n = 1.5"
+        );
+    }
+
+    #[test]
+    fn the_stars_of_several_tables_are_left_out() {
+        assert_eq!(
+            outlines("SELECT orders.*, lines.* FROM orders, lines")[0],
+            "SELECT … FROM orders, lines"
         );
     }
 
@@ -321,6 +345,10 @@ mod tests {
             (
                 "INSERT INTO orders (a, state) VALUES (DEFAULT, 'new') ON CONFLICT (a) DO NOTHING",
                 "INSERT INTO orders (state, …) VALUES ('new', …) ON CONFLICT DO NOTHING",
+            ),
+            (
+                "INSERT INTO orders (id, code, state) VALUES (9, 'a', 'new')",
+                "INSERT INTO orders (code, state, …) VALUES ('a', 'new', …)",
             ),
             (
                 "SELECT a, b FROM orders LEFT JOIN x ON c JOIN lines l ON d LIMIT 1 FOR UPDATE",

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use crate::app::model::statement::sql_tokenizer::VALUE_MAX;
 use crate::app::{
     judge::comparison::{
         record::{Effect, Source},
@@ -12,7 +11,10 @@ use crate::app::{
         history::Event,
         ids::Slot,
         plan::FaultKind,
-        statement::{dialect::Dialect, parsed::Statement, reply::Reply},
+        statement::{
+            dialect::Dialect, parsed::Statement, reply::Reply, sql_facts::Kind,
+            sql_tokenizer::VALUE_MAX,
+        },
         step::{Step, StepIndex, Tampering},
     },
     project::operation_pair::OperationPair,
@@ -128,6 +130,7 @@ impl<'a> Transcript<'a> {
             } else {
                 Vec::new()
             },
+            action: action(step),
             is_culprit: self.finding.diagnosis.culprits.contains(&index),
             result,
             request: step
@@ -231,9 +234,29 @@ fn focus(Finding { run, diagnosis, .. }: &Finding) -> Focus {
     columns.retain(|name| {
         !(name.is_empty() || has_others && is_bookkeeping(name)) && seen.insert(name.clone())
     });
+    let misses = diagnosis
+        .culprits
+        .iter()
+        .map(|step| &run.steps[*step])
+        .filter(|step| step.reply.is_empty());
     Focus {
+        sought: misses.flat_map(|step| step.statement.clauses.equalities.clone()).collect(),
         tables: statements().filter_map(|statement| statement.target.clone()).collect(),
         columns,
         keys: statements().flat_map(|statement| statement.clauses.equalities.clone()).collect(),
+    }
+}
+
+fn action(step: &Step) -> String {
+    let Statement { kind, target, main_table, .. } = &step.statement;
+    match (target, main_table, kind) {
+        (Some(table), ..) => format!("Write to {table}"),
+        (_, Some(table), _) => format!("Read of {table}"),
+        (.., Kind::Redis) => "Redis command".to_owned(),
+        (.., Kind::Call) => "Call".to_owned(),
+        _ => step
+            .statement
+            .routine()
+            .map_or("Statement".to_owned(), |name| format!("Call of {name}")),
     }
 }

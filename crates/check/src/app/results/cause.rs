@@ -3,7 +3,7 @@
 use std::{collections::BTreeSet, mem};
 
 use crate::app::{
-    diagnosis::source_files::SourceLine,
+    diagnosis::{anomalies::Anomaly, source_files::SourceLine},
     judge::{comparison::record::Source, graph::DependencyKind},
     model::{history::Event, statement::parsed::Label, step::StepIndex, verdict::Verdict},
     results::finding::Finding,
@@ -40,7 +40,8 @@ pub(super) fn is_shared(one: &Finding, other: &Finding) -> bool {
         && ((has_lines || is_one_pair || own_harm == rival_harm) && are_same(&own, &rival)
             || (has_lines || !own_harm.is_disjoint(&rival_harm)) && have_one_mistake(findings)
             || is_one_pair && (includes_harm(one, other) || includes_harm(other, one))
-            || have_one_harm(findings) && have_one_origin(findings))
+            || have_one_harm(findings) && have_one_origin(findings)
+            || have_one_torn_read(findings))
 }
 
 /// Whether the same read misses the same kind of change, and leads to the same write or harm.
@@ -59,6 +60,18 @@ fn have_one_mistake(findings: [&Finding; 2]) -> bool {
     own.1 == rival.1
         && (are_same(&own.0, &rival.0)
             || have_one_harm(findings) && are_same(&own.0[..1], &rival.0[..1]))
+}
+
+/// Whether the same read makes a reply inconsistent, after whichever write.
+fn have_one_torn_read(findings: [&Finding; 2]) -> bool {
+    let [own, rival] = findings.map(|finding| {
+        let Finding { harm, diagnosis, .. } = finding;
+        let is_torn =
+            harm.verdict == Verdict::Reply && diagnosis.anomaly == Some(Anomaly::ReadSkew);
+        Some(sites(finding, vec![diagnosis.cycle.last().filter(|_| is_torn)?.to]))
+    });
+    let [one, other] = findings.map(|finding| &finding.fingerprint.operations);
+    !one.is_disjoint(other) && own.zip(rival).is_some_and(|(own, rival)| are_same(&own, &rival))
 }
 
 fn have_one_harm([one, other]: [&Finding; 2]) -> bool {
