@@ -49,7 +49,7 @@ jobs:
       fail-fast: false
       matrix:
         stage:
-          [test-slow, test-variants, test-check, test-check-app, test-cases, test-nemesis,
+          [test-slow, test-variants, test-check-app, test-cases, test-nemesis,
            test-current, test-packages, fuzz, compose-check, lint-features]
     runs-on: ubuntu-24.04
     # The stage's 40 minutes, and the build before it.
@@ -68,7 +68,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [test-client-cases, test-kind-cases, test-other-cases, bench-real-bugs, bare-machine]
+        stage: [test-check, test-client-cases, test-kind-cases, test-other-cases, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: *debian
