@@ -8,3 +8,10 @@ INSERT INTO session VALUES (1, 'draft');
 INSERT INTO shelves VALUES (1, false), (2, false);
 INSERT INTO books VALUES ('Emma', 2);
 INSERT INTO counters VALUES ('likes', 0, 0);
+CREATE FUNCTION ensure_invoice(wanted int) RETURNS void LANGUAGE plpgsql AS $$
+BEGIN
+  PERFORM 1 FROM invoices WHERE order_id = wanted;
+  IF NOT FOUND THEN
+    INSERT INTO invoices (order_id) VALUES (wanted);
+  END IF;
+END $$;

@@ -148,15 +148,53 @@ def add_book(db: Connection) -> int:
     return 201
 
 
+def recount(db: Connection) -> int:
+    """It saves the whole row, as an ORM does. The total comes from the second read."""
+    touched = one(db, "SELECT touched, total FROM counters WHERE name = 'likes'")
+    db.execute("INSERT INTO invoices (order_id) VALUES (5)")
+    total = one(db, "SELECT count(*) FROM invoices WHERE order_id = 5")
+    db.execute(
+        "UPDATE counters SET total = %s, touched = %s WHERE name = 'likes'", [total, touched]
+    )
+    return 200
+
+
+def reset_total(db: Connection) -> int:
+    """It writes `touched` back, and its read cannot take a plain `FOR UPDATE`."""
+    touched = one(db, "SELECT touched FROM counters LEFT JOIN users USING (name)")
+    db.execute("UPDATE counters SET total = 9, touched = %s WHERE name = 'likes'", [touched])
+    return 200
+
+
+def sync(db: Connection) -> int:
+    one(db, "SELECT ensure_invoice(6)")
+    return 200
+
+
+def export(db: Connection) -> int:
+    """It has the race of `sync`, which is inside the routine."""
+    one(db, "SELECT ensure_invoice(7) AS id")
+    return 200
+
+
+def summarize(db: Connection) -> str:
+    """Any write between the two reads tears the reply."""
+    db.execute("UPDATE counters SET touched = touched + 1 WHERE name = 'likes'")
+    total = one(db, "SELECT total FROM counters WHERE name = 'likes'")
+    return f"{total} {one(db, 'SELECT shelf FROM books')}"
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"])).decode()
         name = re.findall(r"\w+", body if self.path == "/graphql" else self.path)[-1]
         with connect(os.environ["DATABASE_URL"], autocommit=True) as db:
-            status = globals()[name](db)
+            result = globals()[name](db)
+        status, text = (200, result) if isinstance(result, str) else (result, "")
         self.send_response(status)
-        self.send_header("Content-Length", "0")
+        self.send_header("Content-Length", str(len(text)))
         self.end_headers()
+        self.wfile.write(text.encode())
 
 
 ThreadingHTTPServer(("127.0.0.1", int(os.environ["PORT"])), Handler).serve_forever()

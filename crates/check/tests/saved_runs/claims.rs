@@ -119,6 +119,14 @@ impl Schedule {
                     > 1
             }
             () if says("aborted") => self.any(|step| step.result.contains("could not serialize")),
+            () if says("'s call was committed") => self.any(|call| {
+                sentence.starts_with(&call.actor)
+                    && self.any(|other| {
+                        other.actor != call.actor
+                            && other.ended < call.began
+                            && call.began < self.committed_at(other)
+                    })
+            }),
             () if says("create the same object") => {
                 self.any(|step| step.has(&["create"]) && step.is_error())
             }

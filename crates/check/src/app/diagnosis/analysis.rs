@@ -42,6 +42,8 @@ pub(crate) struct Diagnosis {
     pub cycle: Vec<Dependency>,
     /// The steps of each cycle that could explain the harm as well.
     pub other_cycles: Vec<[StepIndex; 4]>,
+    /// The steps by which users have accepted the finding while it had no explanation.
+    pub former_culprits: Vec<StepIndex>,
     /// The differences of the harm, the gravest first.
     pub differences: Vec<RecordDiff>,
     pub other_order: Option<OtherOrder>,
@@ -92,7 +94,10 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     let triggers = ends.iter().filter_map(|end| timeline.before(*end).next_back());
     steps.extend(triggers.filter(|step| timeline[*step].statement.is_deferred_triggers()));
     steps.extend(ends);
-    let other_cycles = cycles.iter().filter(|_| !cycle.is_empty()).map(Cycle::steps).collect();
+    let is_fallback = explanation.as_ref().is_some_and(|it| it.is_fallback);
+    let former_culprits = if is_fallback { unexplained(failed, baseline).0 } else { Vec::new() };
+    let other_cycles =
+        cycles.iter().filter(|_| !cycle.is_empty() || is_fallback).map(Cycle::steps).collect();
 
     Diagnosis {
         anomaly,
@@ -101,6 +106,7 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
         steps,
         cycle,
         other_cycles,
+        former_culprits,
         differences,
         other_order,
     }

@@ -143,6 +143,7 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::WriteSkew, OfStaleWrite(stale_read::write_skew)),
     (Anomaly::LostUpdate, OfStaleWrite(stale_read::lost_update)),
     (Anomaly::CheckThenAct, OfStaleWrite(stale_read::check_then_act)),
+    (Anomaly::WriteSkew, InRun(&[Verdict::Race], failures::overlapping_calls)),
 ];
 
 pub(super) fn detect(run: FailedRun<'_>, cycle: Option<Cycle>) -> Option<(Anomaly, Explanation)> {

@@ -62,10 +62,21 @@ pub(crate) enum Advice {
     HandleViolation,
     InsertBeforeCall { table: String },
     LockCommonRow { is_transaction: bool },
-    LockRow { read: LockedRead, is_transaction: bool, has_call: bool },
+    LockRow(RowLock),
     OneSnapshot { is_one_commit: bool },
     RelativeTotal { table: String },
     UniqueConstraint { table: String, columns: Vec<String> },
+}
+
+#[derive(Debug, Clone)]
+pub(crate) struct RowLock {
+    pub read: LockedRead,
+    pub is_transaction: bool,
+    pub has_call: bool,
+    /// The table to lock, if the read has several.
+    pub joined_table: Option<String>,
+    /// A column that the write only stores as it was read, as an ORM does when it saves a whole row.
+    pub written_back: Option<String>,
 }
 
 /// Which read should lock its row.
@@ -146,6 +157,8 @@ pub(crate) struct Explanation {
     pub candidates: Vec<Candidate>,
     /// Whether the cause is an abort or a wait, which no cycle of reads and writes shows.
     pub(super) hides_cycle: bool,
+    /// Whether accepted entries may describe the finding as one without an explanation.
+    pub(super) is_fallback: bool,
 }
 
 impl Explanation {
@@ -157,6 +170,7 @@ impl Explanation {
             context: Vec::new(),
             candidates: Vec::new(),
             hides_cycle: false,
+            is_fallback: false,
         }
     }
 

@@ -6,7 +6,7 @@ use crate::app::{
     judge::{
         comparison::{
             record::Source,
-            record_diff::{DiffKind, RecordDiff},
+            record_diff::{Cell, DiffKind, RecordDiff},
         },
         graph::Graph,
         harm::Harm,
@@ -15,7 +15,10 @@ use crate::app::{
     },
     model::{
         ids::Role,
-        statement::sql_facts::{Kind, Verb},
+        statement::{
+            reply::Reply,
+            sql_facts::{Kind, Verb},
+        },
         step::{Step, StepIndex},
         table, word_lists,
     },
@@ -66,6 +69,31 @@ impl FailedRun<'_> {
             });
         // A shortened value may differ unseen.
         own == second && own.1.iter().all(|(text, _)| !text.contains('…'))
+    }
+
+    /// The wrong cell whose value a read has returned, if it returns the right one when its operation
+    /// comes second.
+    pub(super) fn cell_from(&self, read: StepIndex) -> Option<&Cell> {
+        let own = &self.timeline[read];
+        let Reply::Rows { first: stale, .. } = &own.reply else { return None };
+        let steps = self.as_second(read).filter(|_| own.is_read())?.steps_of(own.role());
+        let mut twins = steps.filter(|step| step.statement.label() == own.statement.label());
+        let Reply::Rows { first: fresh, .. } = &twins.nth(self.timeline.occurrence(read))?.reply
+        else {
+            return None;
+        };
+        let rows =
+            self.harm.differences.iter().filter(|difference| difference.source == Source::Table);
+        let mut cells = rows.flat_map(|difference| match &difference.kind {
+            DiffKind::Changed { cells } => &cells[..],
+            _ => &[],
+        });
+        cells.find(|cell| {
+            stale.iter().zip(fresh).any(|(stale, fresh)| {
+                stale.trim_matches('\'') == cell.value
+                    && fresh.trim_matches('\'') == cell.serial_value
+            })
+        })
     }
 
     /// Whether a write that was turned down is so in a serial run too, where its operation goes on and

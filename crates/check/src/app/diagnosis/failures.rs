@@ -1,8 +1,8 @@
-//! Detects the anomalies of an operation that failed midway, or that ran twice.
+//! Detects the anomalies of an operation that failed midway or ran twice, and others without a cycle.
 
 use crate::app::{
     diagnosis::{
-        explanation::{Advice, Explanation},
+        explanation::{Advice, Candidate, Explanation},
         failed_run::FailedRun,
     },
     judge::{
@@ -134,4 +134,20 @@ fn with_both_attempts(run: FailedRun<'_>, explanation: Explanation) -> Option<Ex
     let explanation = explanation.at(own.or(committed.clone().next_back()).as_slice());
     let shown = committed.take(SHOWN_MAX).chain(retried.take(SHOWN_MAX)).chain(repeated);
     timeline.all().all(|it| timeline[it].slot.is_operation()).then(|| explanation.beside(shown))
+}
+
+/// Two calls of one routine overlap. If it returns nothing, no reply shows a dependency.
+pub(super) fn overlapping_calls(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
+    timeline.all().filter(|call| timeline[*call].has_hidden_check()).find_map(|call| {
+        let name = timeline[call].statement.routine()?;
+        let first = timeline.of_others(call).find(|other| {
+            timeline[*other].statement.routine() == Some(name)
+                && timeline.time(*other) < timeline.time(call)
+                && timeline.visible_at(*other) > Some(timeline.time(call))
+        })?;
+        let [victim, rival] = [call, first].map(|step| timeline.actor(step));
+        let cause = format!("{victim} called {name} before {rival}'s call was committed, so its check missed that write.");
+        let explanation = Explanation::new(cause, Advice::LockInCheck).at(&[call]).beside([first]);
+        Some(Explanation { hides_cycle: true, is_fallback: true, ..explanation.trying([Candidate::Serializable]) })
+    })
 }

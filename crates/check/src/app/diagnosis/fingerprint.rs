@@ -27,13 +27,15 @@ pub(crate) fn of(
     let summaries = |steps: &[StepIndex]| {
         steps.iter().map(|step| summary(&run.steps[*step].statement)).collect()
     };
+    let cycles = diagnosis.other_cycles.iter().map(|steps| &steps[..]);
+    let former = Some(&diagnosis.former_culprits[..]).filter(|steps| !steps.is_empty());
     Fingerprint {
         operations: operations.routes(),
         former_operations: operations.former_routes(),
         verdict: harm.verdict,
         differences: subjects.collect(),
         statements: summaries(&diagnosis.conflicting_steps()),
-        alternatives: diagnosis.other_cycles.iter().map(|steps| summaries(steps)).collect(),
+        alternatives: cycles.chain(former).map(summaries).collect(),
         error: error(run),
     }
 }

@@ -59,7 +59,7 @@ impl Cycle {
 }
 
 /// The fields count in this order. Users have accepted findings by the greatest cycle, so a new
-/// criterion belongs in [`Ranker::preference`].
+/// criterion belongs in [`Preference`].
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Rank {
     /// A cause comes before its effect.
@@ -71,6 +71,37 @@ struct Rank {
     certainty: usize,
     /// Among equals: the paused actor, its latest steps, and the first write that it has missed.
     position: (bool, [Time; 2], Reverse<Time>),
+}
+
+/// The cycle with the greatest one explains the harm. It refines [`Rank`], and its fields count in
+/// this order.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+
+struct Preference {
+    precedes_harm: bool,
+    /// False if the victim acts alike without concurrency.
+    has_consequence: bool,
+    has_evidence: bool,
+    is_direct: bool,
+    avoids_bookkeeping: bool,
+    touches_harm: bool,
+    stays_in_table: bool,
+    /// A write that changed no row has told the victim of the conflict, and it did harm after that.
+    is_unchecked: bool,
+    /// The victim has stored the very value that it had read.
+    stores_read: bool,
+    /// A total that is computed again replaces the equal value of the row.
+    stores_total: bool,
+    is_decisive: bool,
+    form: Form,
+    /// Both make the same check and the same write.
+    is_symmetric: bool,
+    is_damaging: bool,
+    certainty: usize,
+    /// A read of the row itself shows more than a total, and can be locked.
+    reads_row: bool,
+    /// The writes after the first one often only log it.
+    position: (bool, Time, Reverse<Time>, Reverse<Time>),
 }
 
 /// The cycles with the greatest one are those *through the harm*. Users have accepted findings by
@@ -130,7 +161,8 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
         wrong_row.map(|diff| failed_run::damaging_writes(timeline, &diff)).unwrap_or_default();
     let is_blind = |role: &Role| !run.has_right_data() && run.writes_blindly(*role);
     let blind = Role::OPERATIONS.into_iter().filter(is_blind).collect();
-    let ranker = Ranker { run, harmful, blind, routine, damaging, lacking_row, harmed_at };
+    let sources = timeline.all().filter(|read| run.cell_from(*read).is_some()).collect();
+    let ranker = Ranker { run, harmful, sources, blind, routine, damaging, lacking_row, harmed_at };
     let mut ranked = Vec::new();
     let mut preferred = None;
     for &out in &edges {
@@ -177,9 +209,16 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
 /// If the victim goes on to write the very row that it has missed, a fix belongs at that write.
 fn through_overwrite(cycle: Cycle, edges: &[Dependency], timeline: &Timeline<'_>) -> Cycle {
     let Cycle { out, back } = cycle;
+    let key = &timeline[out.to].statement.clauses.equal_values;
+    let upserts_row = |write: StepIndex| {
+        let statement = &timeline[write].statement;
+        statement.is_insert()
+            && !key.is_empty()
+            && key.iter().all(|value| statement.clauses.values.contains(value))
+    };
     let overwrite = edges.iter().find(|edge| {
         (edge.kind, edge.from) == (WriteWrite, out.to)
-            && (edge.overlap == Overlap::Certain || edge.to == back.to)
+            && (edge.overlap == Overlap::Certain || upserts_row(edge.to))
             && timeline.after(out.from).any(|later| later == edge.to)
     });
     let is_detour = out.kind == ReadWrite
@@ -217,6 +256,8 @@ fn inserts_sought_row(write: &Step, read: &Step) -> bool {
 struct Ranker<'a> {
     run: FailedRun<'a>,
     harmful: BTreeSet<StepIndex>,
+    /// The reads that have supplied a wrong value.
+    sources: BTreeSet<StepIndex>,
     /// The operations whose writes do not depend on what they have missed.
     blind: BTreeSet<Role>,
     /// The writes that are turned down without concurrency too.
@@ -230,49 +271,47 @@ struct Ranker<'a> {
 }
 
 impl Ranker<'_> {
-    /// The greatest one explains the harm.
-    fn preference(&self, rank: Rank, Cycle { out, back }: Cycle) -> impl Ord + use<> {
-        let [read, missed, earlier, last] =
-            Cycle { out, back }.steps().map(|step| &self.run.timeline[step]);
+    fn preference(&self, rank: Rank, Cycle { out, back }: Cycle) -> Preference {
+        let timeline = self.run.timeline;
+        let [read, missed, earlier, last] = Cycle { out, back }.steps().map(|step| &timeline[step]);
         let is_routine =
             self.routine.contains(&back.to) || self.is_bookkeeping(read) && read.is_turned_down();
-        let is_aside = [missed, last].into_iter().any(|step| self.is_bookkeeping(step));
-        let is_damaging = self.damaging.contains(&back.to) || last.is_turned_down();
-        // A read of the row itself shows more than a total, and can be locked.
-        let reads_row = read.statement.facts.aggregates.is_empty();
+        let is_unused = read.is_read() && self.blind.contains(&read.role());
         // A violated unique key is explained by a write to its own table, and explains no earlier harm.
         let is_detour = self.lacking_row.contains(&out.from) && !inserts_sought_row(missed, read)
             || last.reply.is_error()
                 && (last.statement.target != earlier.statement.target
-                    || self.run.timeline.time(back.to) > self.harmed_at);
-        let Rank { precedes_harm, relevance, is_decisive, form, certainty, position } = rank;
-        let timeline = self.run.timeline;
-        let is_unused = read.is_read() && self.blind.contains(&read.role());
-
-        // A write that changed no row has told the victim of the conflict.
+                    || timeline.time(back.to) > self.harmed_at);
         let is_unchecked = last.is_void_write()
             && timeline.after(back.to).any(|later| self.harmful.contains(&later));
-        let is_symmetric = form == Form::WriteSkew
-            && missed.statement.label() == last.statement.label()
-            && read.statement.label() == earlier.statement.label()
-            && timeline.twin(out.from) == Some(back.from);
-        // The writes after the first one often only log it.
-        let (is_paused, [read_at, written_at], missed_at) = position;
-        let position = (is_paused, read_at, Reverse(written_at), missed_at);
-        (
-            precedes_harm,
-            !is_routine && !is_unused,
-            (relevance.has_evidence, relevance.is_direct, !is_aside),
-            relevance.touches_harm || is_unchecked,
-            !is_detour,
-            (is_unchecked, is_decisive),
-            form,
-            is_symmetric,
-            is_damaging,
-            certainty,
+        let stores_read = back.kind == WriteWrite
+            && self.sources.contains(&out.from)
+            && self.harmful.contains(&back.to)
+            && timeline.time(out.from) < timeline.time(back.to);
+        let reads_row = read.statement.facts.aggregates.is_empty();
+        let (is_paused, [read_at, written_at], missed_at) = rank.position;
+        Preference {
+            precedes_harm: rank.precedes_harm,
+            has_consequence: !is_routine && !is_unused,
+            has_evidence: rank.relevance.has_evidence,
+            is_direct: rank.relevance.is_direct,
+            avoids_bookkeeping: !self.is_bookkeeping(missed) && !self.is_bookkeeping(last),
+            touches_harm: rank.relevance.touches_harm || is_unchecked || stores_read,
+            stays_in_table: !is_detour,
+            is_unchecked,
+            stores_read,
+            stores_total: stores_read && !reads_row,
+            is_decisive: rank.is_decisive,
+            form: rank.form,
+            is_symmetric: rank.form == Form::WriteSkew
+                && missed.statement.label() == last.statement.label()
+                && read.statement.label() == earlier.statement.label()
+                && timeline.twin(out.from) == Some(back.from),
+            is_damaging: self.damaging.contains(&back.to) || last.is_turned_down(),
+            certainty: rank.certainty,
             reads_row,
-            position,
-        )
+            position: (is_paused, read_at, Reverse(written_at), missed_at),
+        }
     }
 
     /// Whether a step writes a log entry, or inserts a row that is often there already.

@@ -69,6 +69,9 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
         let skipped = frames.iter().position(|frame| !is_generic(frame)).unwrap_or_default();
         let mut trace = Vec::new();
         for frame in &frames[skipped..] {
+            if !trace.is_empty() && forwards_arguments(&code(frame)) {
+                continue;
+            }
             let Some(line) = source_files::source_line(frame) else { continue };
             if !line.is_package
                 && names_table(&code(&Frame { file: line.file.clone(), ..frame.clone() }), tables)
@@ -116,6 +119,14 @@ fn wrappers(stacks: &[StepStack]) -> BTreeSet<(&str, u32)> {
         }
     }
     wrappers
+}
+
+/// Whether a call passes on whatever it was given, as that of a decorator does.
+fn forwards_arguments(code: &str) -> bool {
+    let arguments = code.split(['(', ',']).skip(1).map(str::trim_start);
+    arguments
+        .filter_map(|it| it.strip_prefix('*').or(it.strip_prefix("...")))
+        .any(|name| name.trim_start_matches('$').starts_with("arg"))
 }
 
 fn code(frame: &Frame) -> String {
@@ -178,6 +189,13 @@ mod tests {
             ("users", &[(&layer, 2), (&shop, 5)]),
         ]);
         assert!(line.ends_with("shop:1"), "{line}");
+    }
+
+    #[test]
+    fn a_decorator_is_no_caller() {
+        assert!(forwards_arguments("return func(self, *args, **kwargs)"));
+        assert!(forwards_arguments("return $next(...$arguments);"));
+        assert!(!forwards_arguments("return save(args, 2 *argument, **fields)"));
     }
 
     #[test]

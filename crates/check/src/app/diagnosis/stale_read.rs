@@ -4,11 +4,12 @@ use std::{cmp, collections::BTreeSet};
 
 use crate::app::{
     diagnosis::{
-        explanation::{Advice, Candidate, Explanation, LockedRead},
+        explanation::{Advice, Candidate, Explanation, LockedRead, RowLock},
         failed_run::FailedRun,
         ranking::Cycle,
     },
     judge::{
+        comparison::record_diff::Cell,
         graph::{Dependency, DependencyKind},
         timeline::Timeline,
     },
@@ -110,6 +111,7 @@ impl<'a> StaleRead<'a> {
                 && !matches!(reply, Reply::Rows { count: 0, .. })
                 && self.run.graph.has_evidence(edge) >= self.run.graph.has_evidence(&self.out)
         };
+
         let is_alike = move |edge: &&Dependency| {
             edge.to == self.missed
                 && self.timeline.time(edge.from) < self.timeline.time(self.write)
@@ -244,8 +246,9 @@ pub(super) fn read_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     let cause = format!(
         "One of {victim}'s reads saw a write of {rival}, and another one missed a write of {rival}."
     );
-    (back.kind == DependencyKind::WriteRead && timeline[back.to].is_read())
-        .then(|| stale.explain(cause, Advice::OneSnapshot { is_one_commit }))
+    (back.kind == DependencyKind::WriteRead && timeline[back.to].is_read()).then(|| {
+        stale.explain(cause, Advice::OneSnapshot { is_one_commit }).at(&[stale.read, back.to])
+    })
 }
 
 pub(super) fn stale_key(stale: StaleRead<'_>) -> Option<Explanation> {
@@ -267,11 +270,12 @@ pub(super) fn overwriting_upsert(stale: StaleRead<'_>) -> Option<Explanation> {
         .then(|| stale.explain(stale.overwrite_cause(), advice))
 }
 
-/// The victim stores a total of rows, to which the rival has added one.
+/// The victim stores a total of rows, of which the rival has added or changed one.
 pub(super) fn stale_total(stale: StaleRead<'_>) -> Option<Explanation> {
-    let [_, writer, missed] = stale.statements();
+    let [reader, writer, missed] = stale.statements();
+    let is_total = missed.is_insert() || !reader.facts.aggregates.is_empty();
     let table = writer.target.clone().filter(|_| writer.target != missed.target)?;
-    (stale.overwrites() && missed.is_insert() && stale.run.is_harmful(stale.write))
+    (stale.overwrites() && is_total && stale.run.is_harmful(stale.write))
         .then(|| stale.explain(stale.overwrite_cause(), Advice::RelativeTotal { table }))
 }
 
@@ -407,8 +411,23 @@ fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {
     let mut locks: Vec<_> =
         reads.map(|step| Candidate::ForUpdate(timeline[step].statement.label())).collect();
     locks.dedup();
-    let advice =
-        Advice::LockRow { read: locked, is_transaction, has_call: writer.kind == Kind::Call };
+    let is_written_back = |cell: &&Cell| {
+        is_lockable
+            && writer.target == missed.target
+            && writer.clauses.assignments.len() > 1
+            && writer.clauses.assigns(&cell.column.to_lowercase())
+    };
+    let advice = Advice::LockRow(RowLock {
+        read: locked,
+        is_transaction,
+        has_call: writer.kind == Kind::Call,
+        joined_table: stale.table().filter(|_| is_lockable && reader.tables.len() > 1).cloned(),
+        written_back: stale
+            .run
+            .cell_from(read)
+            .filter(is_written_back)
+            .map(|cell| cell.column.clone()),
+    });
     stale
         .explain(cause, advice)
         .trying(locks)

@@ -1,7 +1,7 @@
 //! Puts the advice of an explanation into words.
 
 use crate::app::{
-    diagnosis::explanation::{Advice, LockedRead},
+    diagnosis::explanation::{Advice, LockedRead, RowLock},
     model::statement::dialect::Dialect,
 };
 
@@ -26,7 +26,7 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
             "Repeat the check after you lock the row: stop if the locking read returns nothing."
         }
         Advice::CheckRowCount => {
-            "Check the number of rows that the write changed, and stop or retry if it is 0."
+            "Check the number of rows that the write changed. If it is 0, roll back, and stop or retry from the first read."
         }
         Advice::CommitBeforeRelease => "Commit first, and then release the lock.",
         Advice::CommitWithRecord => {
@@ -69,7 +69,7 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
             "Lock the parent row with `FOR UPDATE` before the `DELETE`, in one transaction with the inserts."
         }
         Advice::LockParentOrConstrain => &format!(
-            "Lock a parent row with `FOR UPDATE` before the check, in one transaction with the insert. Or add a constraint that rejects the second row. Or {SERIALIZABLE}."
+            "Lock a parent row with `FOR UPDATE` before the check, in one transaction with the insert. Or add a constraint, if one can express that check. Or {SERIALIZABLE}."
         ),
         Advice::LockParentThenRead => {
             "Lock one row that both need, such as the parent row, and read with the next statement. For a number, use a sequence, or a counter row that one `UPDATE` increments."
@@ -146,9 +146,7 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
                 "In one transaction with the check and the write"
             }
         ),
-        Advice::LockRow { read, is_transaction, has_call } => {
-            &lock_row(*read, *is_transaction, *has_call)
-        }
+        Advice::LockRow(lock) => &lock_row(lock, dialect),
         Advice::OneSnapshot { is_one_commit } => &format!(
             "{} both values in one statement, or in one transaction at `REPEATABLE READ`.",
             if *is_one_commit { "Read" } else { "Commit the writes in one transaction, and read" }
@@ -176,13 +174,25 @@ fn handle_violation(dialect: Dialect) -> String {
     format!("Keep the constraint, and handle its conflict: {method}")
 }
 
-fn lock_row(read: LockedRead, is_transaction: bool, has_call: bool) -> String {
+fn lock_row(advice: &RowLock, dialect: Dialect) -> String {
+    let RowLock { read, is_transaction, has_call, joined_table, written_back } = advice;
     let lock = match read {
         LockedRead::Additional => "Before that read, lock a row that both need with `FOR UPDATE`",
         LockedRead::FirstOfSeveral => "Lock the row with `FOR UPDATE` at its first read",
         LockedRead::Stale => "Read the row with `FOR UPDATE`",
     };
-    let scope = if is_transaction { "" } else { ", in one transaction with the write" };
-    let key = " If the service accepts an idempotency key, also send one that is the same for both, such as the row's id.";
-    format!("{lock}{scope}.{}", if has_call { key } else { "" })
+    let scope = if *is_transaction { "" } else { ", in one transaction with the write" };
+    let mut text = format!("{lock}{scope}.");
+    // PostgreSQL rejects a plain `FOR UPDATE` on an outer join.
+    if let Some(table) = joined_table.as_ref().filter(|_| dialect == Dialect::Postgres) {
+        text += &format!(" Lock only {table}, with `FOR UPDATE OF` or a statement of its own.");
+    }
+    if let Some(column) = written_back {
+        text +=
+            &format!(" Or update only the columns that you change: {column} is just written back.");
+    }
+    if *has_call {
+        text += " If the service accepts an idempotency key, also send one that is the same for both, such as the row's id.";
+    }
+    text
 }

@@ -146,7 +146,14 @@ fn merged(check: &CheckResult<'_>, cause: &[(Place, &Finding)]) -> FindingConten
             content.other_harms.push(finding_title::headline(finding, operations(place)));
             let masked = masking::harm(finding, &check.project.secrets);
             let summary = finding_title::summary(&masked, operations(place));
-            if summary != content.summary && !content.other_summaries.contains(&summary) {
+            let leads_alike =
+                content.differences.first().zip(masked.diagnosis.differences.first()).is_some_and(
+                    |(own, other)| own.difference.subjects().first() == other.subjects().first(),
+                );
+            if !leads_alike
+                && summary != content.summary
+                && !content.other_summaries.contains(&summary)
+            {
                 content.other_summaries.push(summary);
             }
         }

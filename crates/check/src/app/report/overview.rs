@@ -51,8 +51,11 @@ pub(super) fn entry(finding: &FindingContent, names: &ShortNames) -> String {
         }
         _ => format!("{}{more}: ", names.pair(pair)),
     });
-    let also =
-        finding.other_summaries.first().map(|other| format!("; or {other}")).unwrap_or_default();
+    let also = finding
+        .other_summaries
+        .first()
+        .map(|other| format!("; in another pair, {other}"))
+        .unwrap_or_default();
     format!("{severity}{}{}{also}", pair.unwrap_or_default(), finding.summary)
 }
 
@@ -75,7 +78,9 @@ pub(super) fn write(
             |text: &str| writer.measure(|draft| draft.wrapped(0, indent, text, Style::new()));
         let source = finding.culprit().and_then(|line| line.source.last());
         if let Some(SourceLine { file, line, .. }) = source.filter(|_| index >= EXPLAINED_MAX) {
-            let paths = [file, file.rsplit('/').next().unwrap_or(file)];
+            // Without its folder, a name such as `views.py` fits many files.
+            let end = file.rmatch_indices('/').nth(1).map_or(&file[..], |(at, _)| &file[at + 1..]);
+            let paths = [file, end];
             let mut located = paths.into_iter().map(|path| format!("{text} (see {path}:{line})"));
             text = located.find(|it| height(it) <= height(&text).max(lines_max)).unwrap_or(text);
         }

@@ -9,6 +9,8 @@ use crate::{
 
 /// Deeper parentheses stay tokens, which bounds every recursion.
 const DEPTH_MAX: usize = 16;
+/// A value that would lose fewer characters stays whole.
+const SAVING_MIN: usize = 4;
 /// The further words of a type's name.
 const TYPE_WORDS: &str = "precision time varying with without zone [ ]";
 
@@ -41,7 +43,11 @@ impl Node {
     pub(super) fn text(&self, value_max: usize) -> String {
         let text = self.token.text.replace(char::is_control, " ");
         if self.token.is_value {
-            map_quoted(&text, |value| abbreviate(value, value_max))
+            map_quoted(&text, |value| {
+                let is_worthwhile =
+                    value.chars().count() >= value_max + SAVING_MIN || value.ends_with('…');
+                if is_worthwhile { abbreviate(value, value_max) } else { value.to_owned() }
+            })
         } else {
             text
         }

@@ -251,7 +251,8 @@ fn action(step: &Step) -> String {
     let Statement { kind, target, main_table, .. } = &step.statement;
     match (target, main_table, kind) {
         (Some(table), ..) => format!("Write to {table}"),
-        (_, Some(table), _) => format!("Read of {table}"),
+        (_, Some(table), _) if step.is_read() => format!("Read of {table}"),
+        (_, Some(table), _) => format!("Statement on {table}"),
         (.., Kind::Redis) => "Redis command".to_owned(),
         (.., Kind::Call) => "Call".to_owned(),
         _ => step

@@ -41,7 +41,8 @@ pub(super) fn is_shared(one: &Finding, other: &Finding) -> bool {
             || (has_lines || !own_harm.is_disjoint(&rival_harm)) && have_one_mistake(findings)
             || is_one_pair && (includes_harm(one, other) || includes_harm(other, one))
             || have_one_harm(findings) && have_one_origin(findings)
-            || have_one_torn_read(findings))
+            || have_one_torn_read(findings)
+            || have_one_routine(findings))
 }
 
 /// Whether the same read misses the same kind of change, and leads to the same write or harm.
@@ -72,6 +73,15 @@ fn have_one_torn_read(findings: [&Finding; 2]) -> bool {
     });
     let [one, other] = findings.map(|finding| &finding.fingerprint.operations);
     !one.is_disjoint(other) && own.zip(rival).is_some_and(|(own, rival)| are_same(&own, &rival))
+}
+
+/// Whether the race is inside one stored routine, from whichever line that is called.
+fn have_one_routine(findings: [&Finding; 2]) -> bool {
+    let [own, rival] = findings.map(|Finding { run, diagnosis, .. }| {
+        let [call] = diagnosis.culprits[..] else { return None };
+        run.steps[call].statement.routine().filter(|_| run.steps[call].has_hidden_check())
+    });
+    own.is_some() && own == rival && have_one_harm(findings)
 }
 
 fn have_one_harm([one, other]: [&Finding; 2]) -> bool {
