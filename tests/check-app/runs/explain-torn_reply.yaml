@@ -17,7 +17,7 @@ Checked:
   requests:
   - method: POST
     uri: "/shift"
-    headers: &4 [[host, !bytes "127.0.0.1:28859"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &4 [[host, !bytes "127.0.0.1:20400"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -26,21 +26,21 @@ Checked:
     run:
       plan: &5 {order: [A], pauses: [], swaps_workers: false}
       fault: null
-      steps: &243
+      steps: &245
       - &8 {slot: A, statement: &10 {Sql: [[UPDATE counters SET total = total + 1 WHERE name = 'likes', []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - &9 {slot: A, statement: &11 {Sql: [[UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - &6 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
-      trace: &244 [[{id: &12 {actor: A, label: 78341442, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &13 {actor: A, label: 3325353658, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], &7 [{id: &14 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
+      trace: &246 [[{id: &12 {actor: A, label: 78341442, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &13 {actor: A, label: 3325353658, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], &7 [{id: &14 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
       reached: 0
-      exchanges: &245 [&15 {slot: A, request: POST /shift, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+      exchanges: &247 [&15 {slot: A, request: POST /shift, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes: &226
+        changes: &228
         - &17 {table: &2 {name: books, columns: [{name: title, is_key: true, data_type: "", is_generated: false}, {name: shelf, is_key: false, data_type: "", is_generated: false}], quoted: public.books, is_view: false}, row: [Emma, "2"], count: -1}
-        - &136 {table: *2, row: [Emma, "3"], count: 1}
+        - &138 {table: *2, row: [Emma, "3"], count: 1}
         - &19
           table: &3
             name: counters
@@ -70,19 +70,19 @@ Checked:
     run:
       plan: *5
       fault: null
-      steps: &199
+      steps: &202
       - &35 {slot: A, statement: &37 {Sql: [[UPDATE books SET shelf = shelf + 1 WHERE title LIKE 'E%', []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - &36 {slot: A, statement: &38 {Sql: [[UPDATE counters SET total = total + 1 WHERE name LIKE 'l%', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       - *6
       events: []
-      trace: &200 [[{id: &40 {actor: A, label: 2241665966, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &41 {actor: A, label: 3096757254, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], *7]
+      trace: &203 [[{id: &40 {actor: A, label: 2241665966, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &41 {actor: A, label: 3096757254, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], *7]
       reached: 0
-      exchanges: &201 [&44 {slot: A, request: POST /shift_all, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+      exchanges: &204 [&44 {slot: A, request: POST /shift_all, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes: &179
+        changes: &182
         - &45 {table: *2, row: [Emma, "3"], count: -1}
         - &18 {table: *2, row: [Emma, "4"], count: 1}
         - &46
@@ -128,7 +128,7 @@ Checked:
           table: *3
           row: [likes, "2", "0"]
           count: -1
-        - &290
+        - &291
           table: *3
           row: [likes, "2", "1"]
           count: 1
@@ -157,7 +157,7 @@ Checked:
         events: &39 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
         trace:
         - &31 [{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &132 [{id: *13, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &134 [{id: *13, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &42 [{id: *14, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - &89 [{id: &21 {actor: B, label: 78341442, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - &90 [{id: &22 {actor: B, label: 3325353658, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -167,7 +167,7 @@ Checked:
         endings: &25 {A: &16 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *16}
         logs: {}
         state:
-          clock: {start: 1798700249.8545032, length: 0.17068815231323242}
+          clock: {start: 1798700764.4018836, length: 0.13662481307983398}
           changes: &26
           - *17
           - *18
@@ -177,7 +177,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &27 [22418, 22994, 23594, 28413, 33807, 34455, 34513, 34571, 34665, 37055, 37769, 38293, 38445, 38521, 38565, 38625, 42099, 42827, 43805, 44041, 44975, 45679]
+          ports: &27 [17058, 23144, 26171, 26212, 32893, 33547, 35249, 35417, 35423, 36645, 36729, 37665, 38229, 38471, 39585, 39915, 40307, 41011, 41747, 43767, 44357, 44423]
           delay_queues: []
           has_unread_keys: false
       - plan: &47 {order: [B, A], pauses: [], swaps_workers: false}
@@ -186,23 +186,23 @@ Checked:
         - &92 {slot: B, statement: *10, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &93 {slot: B, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &48 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &221 {slot: A, statement: *10, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &222 {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &223 {slot: A, statement: *10, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &224 {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &49 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &50 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace:
         - &95 [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &96 [{id: *22, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &53 [{id: *23, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &141 [{id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 3]
-        - &142 [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &143 [{id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - &144 [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - &54 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
         exchanges: [*24, *15]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700250.036185, length: 0.16602301597595215}
+          clock: {start: 1798700764.5663562, length: 0.14725732803344727}
           changes: *26
           calls: []
           violation: null
@@ -215,7 +215,7 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: &144 {order: [A, B], pauses: [*13], swaps_workers: false}
+            plan: &146 {order: [A, B], pauses: [*13], swaps_workers: false}
             fault: null
             steps:
             - *8
@@ -228,16 +228,16 @@ Checked:
             trace:
             - *31
             - &108 [&119 {id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &148 [{id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - &61 [&196 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 3]
-            - &197 [{id: *22, position: 1, pauses_before: 1, is_uncontended: true}, 4]
+            - &150 [{id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &61 [&199 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - &200 [{id: *22, position: 1, pauses_before: 1, is_uncontended: true}, 4]
             - &62 [{id: *23, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *32
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700250.2113667, length: 0.0939939022064209}
+              clock: {start: 1798700764.7425337, length: 0.19530105590820312}
               changes: *26
               calls: []
               violation: null
@@ -269,17 +269,17 @@ Checked:
         events: *39
         trace:
         - &60 [{id: *40, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &174 [{id: *41, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &177 [{id: *41, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - *42
-        - &217 [{id: &51 {actor: B, label: 2241665966, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
-        - &218 [{id: &52 {actor: B, label: 3096757254, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &219 [{id: &51 {actor: B, label: 2241665966, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - &220 [{id: &52 {actor: B, label: 3096757254, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - *43
         reached: 0
         exchanges: &63 [*44, &55 {slot: B, request: POST /shift_all, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700250.429336, length: 0.10960173606872559}
+          clock: {start: 1798700765.1889935, length: 0.09701037406921387}
           changes: &56
           - *45
           - &91 {table: *2, row: [Emma, "5"], count: 1}
@@ -297,26 +297,26 @@ Checked:
       - plan: *47
         fault: null
         steps:
-        - &219 {slot: B, statement: *37, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &220 {slot: B, statement: *38, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &221 {slot: B, statement: *37, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &222 {slot: B, statement: *38, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *48
-        - &175 {slot: A, statement: *37, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &176 {slot: A, statement: *38, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &178 {slot: A, statement: *37, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &179 {slot: A, statement: *38, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *49
         events: *50
         trace:
-        - &223 [{id: *51, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &224 [{id: *52, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &225 [{id: *51, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &226 [{id: *52, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - *53
-        - &177 [{id: *40, position: 1, pauses_before: 0, is_uncontended: true}, 3]
-        - &178 [{id: *41, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &180 [{id: *40, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - &181 [{id: *41, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - *54
         reached: 0
         exchanges: [*55, *44]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700250.545284, length: 0.11305117607116699}
+          clock: {start: 1798700765.2995436, length: 0.07748889923095703}
           changes: *56
           calls: []
           violation: null
@@ -329,7 +329,7 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: &186 {order: [A, B], pauses: [*41], swaps_workers: false}
+            plan: &189 {order: [A, B], pauses: [*41], swaps_workers: false}
             fault: null
             steps:
             - *35
@@ -341,17 +341,17 @@ Checked:
             events: *59
             trace:
             - *60
-            - &231 [&239 {id: *51, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &188 [{id: *41, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &233 [&241 {id: *51, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &191 [{id: *41, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - *61
-            - &241 [{id: *52, position: 1, pauses_before: 1, is_uncontended: true}, 4]
+            - &243 [{id: *52, position: 1, pauses_before: 1, is_uncontended: true}, 4]
             - *62
             reached: 1
             exchanges: *63
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700250.6687496, length: 0.10864710807800293}
+              clock: {start: 1798700765.4137836, length: 0.18085289001464844}
               changes: *56
               calls: []
               violation: null
@@ -385,15 +385,15 @@ Checked:
         - &85 [{id: *72, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &87 [{id: *73, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &88 [{id: *74, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &133 [{id: &77 {actor: B, label: 561518206, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
-        - &134 [{id: &78 {actor: B, label: 1425953286, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &135 [{id: &79 {actor: B, label: 106183361, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &135 [{id: &77 {actor: B, label: 561518206, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - &136 [{id: &78 {actor: B, label: 1425953286, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &137 [{id: &79 {actor: B, label: 106183361, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
         exchanges: &86 [*75, &80 {slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "2 4"}]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700250.9533522, length: 0.11116576194763184}
+          clock: {start: 1798700765.8354764, length: 0.08019542694091797}
           changes: &81
           - *76
           - table: *3
@@ -409,17 +409,17 @@ Checked:
       - plan: *47
         fault: null
         steps:
-        - &137 {slot: B, statement: *67, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &301 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *69, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &304 {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *71, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &139 {slot: B, statement: *67, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &302 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *69, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &305 {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *71, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &94 {slot: A, statement: *67, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &280 {slot: A, statement: *68, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *69, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &281 {slot: A, statement: *70, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *71, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &281 {slot: A, statement: *68, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *69, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &282 {slot: A, statement: *70, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *71, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *50
         trace:
-        - &138 [{id: *77, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &139 [{id: *78, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &140 [{id: *79, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &140 [{id: *77, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &141 [{id: *78, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &142 [{id: *79, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - &97 [{id: *72, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - &98 [{id: *73, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - &99 [{id: *74, position: 1, pauses_before: 0, is_uncontended: true}, 5]
@@ -428,7 +428,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700251.0774205, length: 0.1564323902130127}
+          clock: {start: 1798700765.9278054, length: 0.09165287017822266}
           changes: *81
           calls: []
           violation: null
@@ -453,9 +453,9 @@ Checked:
             events: &107 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
             trace:
             - *85
-            - &147 [&296 {id: *77, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &293 [{id: *78, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &294 [{id: *79, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &149 [&297 {id: *77, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &294 [{id: *78, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &295 [{id: *79, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - &109 [{id: *73, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - &110 [&122 {id: *74, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
@@ -463,7 +463,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700251.247941, length: 0.2829296588897705}
+              clock: {start: 1798700766.0379748, length: 0.09562039375305176}
               changes: *81
               calls: []
               violation: null
@@ -479,7 +479,7 @@ Checked:
           count: 2
     follow_ups: []
   - operations: [[POST /summarize, POST /shift], false]
-    progress: &131 {coverage: {run: [4, 2], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    progress: &133 {coverage: {run: [4, 2], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
@@ -505,7 +505,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700251.741043, length: 0.14160847663879395}
+          clock: {start: 1798700766.3700898, length: 0.10428237915039062}
           changes: &100
           - {table: *2, row: [Emma, "4"], count: -1}
           - *91
@@ -542,7 +542,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700251.9048371, length: 0.11219310760498047}
+          clock: {start: 1798700766.500792, length: 0.1212460994720459}
           changes: *100
           calls: []
           violation: null
@@ -559,7 +559,7 @@ Checked:
             fault: null
             steps:
             - *64
-            - &260 {slot: A, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *102, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &261 {slot: A, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *102, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *103
             - *104
             - *105
@@ -568,8 +568,8 @@ Checked:
             trace:
             - *85
             - *108
-            - &187 [&120 {id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &264 [&121 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &190 [&120 {id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &265 [&121 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - *109
             - *110
             reached: 1
@@ -577,7 +577,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700252.0393364, length: 0.14423394203186035}
+              clock: {start: 1798700766.6427476, length: 0.09542107582092285}
               changes: *100
               calls: []
               violation: null
@@ -602,7 +602,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700252.3799493, length: 0.1217203140258789}
+            clock: {start: 1798700766.8989356, length: 0.11215448379516602}
             changes: *100
             calls: []
             violation: null
@@ -622,7 +622,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700252.5121639, length: 0.16794395446777344}
+            clock: {start: 1798700767.035074, length: 0.11463069915771484}
             changes: *100
             calls: []
             violation: null
@@ -642,7 +642,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700253.129387, length: 0.1540219783782959}
+            clock: {start: 1798700767.6859221, length: 0.10632133483886719}
             changes: *100
             calls: []
             violation: null
@@ -666,16 +666,16 @@ Checked:
             trace: &126
             - *85
             - *87
-            - &195 [*119, 3]
+            - &198 [*119, 3]
             - [*120, 4]
-            - &273 [*121, 5]
-            - &274 [*122, 2]
+            - &274 [*121, 5]
+            - &275 [*122, 2]
             reached: 1
-            exchanges: &127 [&275 {slot: A, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "2 5"}, *24]
+            exchanges: &127 [&276 {slot: A, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "2 5"}, *24]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700252.2013655, length: 0.15847373008728027}
+              clock: {start: 1798700766.7643042, length: 0.10644745826721191}
               changes: *100
               calls: []
               violation: null
@@ -696,7 +696,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700252.711842, length: 0.15427446365356445}
+              clock: {start: 1798700767.178691, length: 0.11765813827514648}
               changes: *100
               calls: []
               violation: null
@@ -715,7 +715,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700252.8801498, length: 0.18391919136047363}
+              clock: {start: 1798700767.3073168, length: 0.07553887367248535}
               changes: *100
               calls: []
               violation: null
@@ -729,7 +729,7 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: &204 {order: [B, A], pauses: [*22], swaps_workers: false}
+            plan: &207 {order: [B, A], pauses: [*22], swaps_workers: false}
             fault: null
             steps:
             - *92
@@ -741,17 +741,17 @@ Checked:
             events: [{Answered: 0}, {Paused: 1}, {Waited: 2}, {Answered: 1}, {Answered: 3}, {Answered: 2}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
             trace:
             - *95
-            - &283 [&285 {id: *72, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &206 [{id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&210 {id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 3]
-            - &286 [{id: *73, position: 1, pauses_before: 1, is_uncontended: true}, 4]
-            - &287 [{id: *74, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            - &284 [&286 {id: *72, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &209 [{id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [&213 {id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - &287 [{id: *73, position: 1, pauses_before: 1, is_uncontended: true}, 4]
+            - &288 [{id: *74, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *114
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700259.590002, length: 0.13677501678466797}
+              clock: {start: 1798700773.8694355, length: 0.17879724502563477}
               changes: *100
               calls: []
               violation: null
@@ -765,38 +765,46 @@ Checked:
           controls: []
           has_late_job: false
           count: 2
-    follow_ups: &288 [[reply, 2, {window_end: null, sources: {was_tried: true, traces: [[*73, &172 [&130 {file: server.py, line: 183, function: summarize, is_package: false}, &213 {file: server.py, line: 192, function: do_POST, is_package: false}]]], naming_table: &173 [[1425953286, *130]]}, fix: Untried}]]
+    follow_ups: &289
+    - - reply
+      - 2
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*73, &174 [&131 {file: server.py, line: 183, function: summarize, is_package: false}, &130 {file: server.py, line: 192, function: do_POST, is_package: false}]], [*74, &175 [&132 {file: server.py, line: 184, function: summarize, is_package: false}, *130]]]
+          naming_table: &176 [[1425953286, *131], [106183361, *132]]
+        fix: Untried
   - operations: [[POST /shift, POST /summarize], false]
-    progress: *131
+    progress: *133
     background_tables: []
     evidence:
       serial:
       - plan: *34
         fault: null
-        steps: &156
+        steps: &158
         - *8
         - *9
         - *6
         - *82
-        - &145 {slot: B, statement: *68, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &150 {Rows: {columns: [total], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &146 {slot: B, statement: *70, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &154 {Rows: {columns: [shelf], first: ["3"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &147 {slot: B, statement: *68, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &152 {Rows: {columns: [total], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &148 {slot: B, statement: *70, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &156 {Rows: {columns: [shelf], first: ["3"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *39
-        trace: &157
+        trace: &159
         - *31
-        - *132
-        - *42
-        - *133
         - *134
+        - *42
         - *135
+        - *136
+        - *137
         reached: 0
-        exchanges: &149 [*15, &155 {slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "1 3"}]
+        exchanges: &151 [*15, &157 {slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "1 3"}]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700253.37508, length: 0.15825366973876953}
-          changes: &143
+          clock: {start: 1798700767.9827082, length: 0.1654651165008545}
+          changes: &145
           - *17
-          - *136
+          - *138
           - *19
           - table: *3
             row: [likes, "1", "1"]
@@ -810,28 +818,28 @@ Checked:
           has_unread_keys: false
       - plan: *47
         fault: null
-        steps: &158
-        - *137
-        - &161 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [total], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [shelf], first: ["2"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &151 {slot: A, statement: *10, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &152 {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &153 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: *50
-        trace: &159
-        - *138
+        steps: &160
         - *139
+        - &163 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [total], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [shelf], first: ["2"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &153 {slot: A, statement: *10, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &154 {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &155 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: *50
+        trace: &161
         - *140
         - *141
         - *142
+        - *143
+        - *144
         - *54
         reached: 0
-        exchanges: &160 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "0 2"}, *15]
+        exchanges: &162 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "0 2"}, *15]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700253.5426772, length: 0.1059105396270752}
-          changes: *143
+          clock: {start: 1798700768.1764507, length: 0.170257568359375}
+          changes: *145
           calls: []
           violation: null
           keys: []
@@ -843,30 +851,30 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: *144
+            plan: *146
             fault: null
             steps:
             - *8
             - *9
             - *82
             - *6
-            - *145
-            - *146
+            - *147
+            - *148
             events: *59
             trace:
             - *31
-            - *147
-            - *148
+            - *149
+            - *150
             - *61
-            - &297 [{id: *78, position: 1, pauses_before: 1, is_uncontended: true}, 4]
-            - &298 [{id: *79, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            - &298 [{id: *78, position: 1, pauses_before: 1, is_uncontended: true}, 4]
+            - &299 [{id: *79, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
-            exchanges: *149
+            exchanges: *151
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700253.6637516, length: 0.22211647033691406}
-              changes: *143
+              clock: {start: 1798700768.3824513, length: 0.18751931190490723}
+              changes: *145
               calls: []
               violation: null
               keys: []
@@ -881,30 +889,30 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: &300 {order: [B, A], pauses: [*78], swaps_workers: false}
+            plan: &301 {order: [B, A], pauses: [*78], swaps_workers: false}
             fault: null
             steps:
-            - *137
-            - &291 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *150, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *151
-            - *152
+            - *139
+            - &292 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *152, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *153
-            - &162 {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *154, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &282 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
+            - *154
+            - *155
+            - &164 {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *156, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: &283 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
             trace:
-            - *138
-            - &248 [&163 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &249 [&164 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &307 [&165 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - &308 [{id: *78, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - &309 [&166 {id: *79, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - *140
+            - &249 [&165 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &250 [&166 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &308 [&167 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &309 [{id: *78, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &310 [&168 {id: *79, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
-            exchanges: [*155, *15]
+            exchanges: [*157, *15]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700260.2481055, length: 0.17415618896484375}
-              changes: *143
+              clock: {start: 1798700774.7224154, length: 0.14047551155090332}
+              changes: *145
               calls: []
               violation: null
               keys: []
@@ -920,16 +928,16 @@ Checked:
       - Reference:
           plan: *34
           fault: null
-          steps: *156
+          steps: *158
           events: *39
-          trace: *157
+          trace: *159
           reached: 0
-          exchanges: *149
+          exchanges: *151
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700260.6129453, length: 0.14843273162841797}
-            changes: *143
+            clock: {start: 1798700775.0935209, length: 0.13126397132873535}
+            changes: *145
             calls: []
             violation: null
             keys: []
@@ -940,16 +948,16 @@ Checked:
       - Reference:
           plan: *47
           fault: null
-          steps: *158
+          steps: *160
           events: *50
-          trace: *159
+          trace: *161
           reached: 0
-          exchanges: *160
+          exchanges: *162
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700260.7748241, length: 0.11858630180358887}
-            changes: *143
+            clock: {start: 1798700775.2513695, length: 0.07579541206359863}
+            changes: *145
             calls: []
             violation: null
             keys: []
@@ -959,30 +967,30 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &167 {order: [B, A], pauses: [*79], swaps_workers: false}
+            plan: &169 {order: [B, A], pauses: [*79], swaps_workers: false}
             fault: null
-            steps: &168
-            - *137
-            - *161
-            - *162
-            - *151
-            - *152
-            - *153
-            events: &169 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 2}, {Ended: B}]
-            trace: &170
-            - *138
+            steps: &170
             - *139
-            - &255 [*163, 3]
-            - [*164, 4]
-            - &316 [*165, 5]
-            - &317 [*166, 2]
+            - *163
+            - *164
+            - *153
+            - *154
+            - *155
+            events: &171 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 2}, {Ended: B}]
+            trace: &172
+            - *140
+            - *141
+            - &256 [*165, 3]
+            - [*166, 4]
+            - &317 [*167, 5]
+            - &318 [*168, 2]
             reached: 1
-            exchanges: &171 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "0 3"}, *15]
+            exchanges: &173 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "0 3"}, *15]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700260.444058, length: 0.14989113807678223}
-              changes: *143
+              clock: {start: 1798700774.900809, length: 0.15521883964538574}
+              changes: *145
               calls: []
               violation: null
               keys: []
@@ -992,18 +1000,18 @@ Checked:
               has_unread_keys: false
           number: 4
           replays:
-          - plan: *167
+          - plan: *169
             fault: null
-            steps: *168
-            events: *169
-            trace: *170
+            steps: *170
+            events: *171
+            trace: *172
             reached: 1
-            exchanges: *171
+            exchanges: *173
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700260.909384, length: 0.17676353454589844}
-              changes: *143
+              clock: {start: 1798700775.3481035, length: 0.0826106071472168}
+              changes: *145
               calls: []
               violation: null
               keys: []
@@ -1014,15 +1022,23 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: &321 [[reply, 4, {window_end: null, sources: {was_tried: true, traces: [[*78, *172]], naming_table: *173}, fix: Untried}]]
+    follow_ups: &322
+    - - reply
+      - 4
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*78, *174], [*79, *175]]
+          naming_table: *176
+        fix: Untried
   - operations: [[POST /shift_all, POST /shift], false]
-    progress: &216 {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    progress: &218 {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
       - plan: *34
         fault: null
-        steps: &194
+        steps: &197
         - *35
         - *36
         - *6
@@ -1032,17 +1048,17 @@ Checked:
         events: *39
         trace:
         - *60
-        - *174
+        - *177
         - *42
         - *89
         - *90
         - *43
         reached: 0
-        exchanges: &198 [*44, *24]
+        exchanges: &201 [*44, *24]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700254.1822393, length: 0.1804063320159912}
+          clock: {start: 1798700768.8394036, length: 0.13012099266052246}
           changes: *56
           calls: []
           violation: null
@@ -1053,27 +1069,27 @@ Checked:
           has_unread_keys: false
       - plan: *47
         fault: null
-        steps: &208
+        steps: &211
         - *92
         - *93
         - *48
-        - *175
-        - *176
+        - *178
+        - *179
         - *49
         events: *50
         trace:
         - *95
         - *96
         - *53
-        - *177
-        - *178
+        - *180
+        - *181
         - *54
         reached: 0
-        exchanges: &212 [*24, *44]
+        exchanges: &215 [*24, *44]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700254.385203, length: 0.1809251308441162}
+          clock: {start: 1798700768.9902103, length: 0.1512463092803955}
           changes: *56
           calls: []
           violation: null
@@ -1085,21 +1101,21 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: &180 {order: [B], pauses: [], swaps_workers: false}
+          plan: &183 {order: [B], pauses: [], swaps_workers: false}
           fault: null
-          steps: &181
+          steps: &184
           - *92
           - *93
           - *48
-          events: &182 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
-          trace: &183 [[{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *22, position: 0, pauses_before: 0, is_uncontended: true}, 1], &225 [{id: *23, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
+          events: &185 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
+          trace: &186 [[{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *22, position: 0, pauses_before: 0, is_uncontended: true}, 1], &227 [{id: *23, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
           reached: 0
-          exchanges: &184 [*24]
-          endings: &185 {B: *16}
+          exchanges: &187 [*24]
+          endings: &188 {B: *16}
           logs: {}
           state:
-            clock: {start: 1798700255.0025368, length: 0.046794891357421875}
-            changes: *179
+            clock: {start: 1798700769.499984, length: 0.0651707649230957}
+            changes: *182
             calls: []
             violation: null
             keys: []
@@ -1108,18 +1124,18 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: *180
+          plan: *183
           fault: null
-          steps: *181
-          events: *182
-          trace: *183
+          steps: *184
+          events: *185
+          trace: *186
           reached: 0
-          exchanges: *184
-          endings: *185
+          exchanges: *187
+          endings: *188
           logs: {}
           state:
-            clock: {start: 1798700255.0661993, length: 0.06002402305603027}
-            changes: *179
+            clock: {start: 1798700769.5887861, length: 0.06704330444335938}
+            changes: *182
             calls: []
             violation: null
             keys: []
@@ -1129,31 +1145,31 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: *186
+            plan: *189
             fault: null
-            steps: &189
+            steps: &192
             - *35
-            - {slot: A, statement: *38, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &205 {Error: {message: deadlock detected, conflict: Deadlock}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *38, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &208 {Error: {message: deadlock detected, conflict: Deadlock}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *28
             - *29
-            - &230 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &232 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *30
-            events: &190 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Waited: 1}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
-            trace: &191
+            events: &193 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Waited: 1}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
+            trace: &194
             - *60
             - *108
-            - *187
-            - *188
-            - &232 [{id: {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: false}, 4]
+            - *190
+            - *191
+            - &234 [{id: {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: false}, 4]
             - *62
             reached: 1
-            exchanges: &192 [{slot: A, request: POST /shift_all, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *24]
-            endings: &193 {A: &207 {has_succeeded: false, exit: null, stdout: "", stderr: ""}, B: *16}
+            exchanges: &195 [{slot: A, request: POST /shift_all, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *24]
+            endings: &196 {A: &210 {has_succeeded: false, exit: null, stdout: "", stderr: ""}, B: *16}
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 45834)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 14238 waits for ShareLock on transaction 920; blocked by process 14240.\nProcess 14240 waits for ShareLock on transaction 919; blocked by process 14238.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,96) in relation \"counters\"\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 58064)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20008 waits for ShareLock on transaction 920; blocked by process 20013.\nProcess 20013 waits for ShareLock on transaction 919; blocked by process 20008.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,96) in relation \"counters\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700254.59075, length: 0.3986942768096924}
-              changes: *179
+              clock: {start: 1798700769.1725702, length: 0.2999899387359619}
+              changes: *182
               calls: []
               violation: null
               keys: []
@@ -1163,19 +1179,19 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *186
+          - plan: *189
             fault: null
-            steps: *189
-            events: *190
-            trace: *191
+            steps: *192
+            events: *193
+            trace: *194
             reached: 1
-            exchanges: *192
-            endings: *193
+            exchanges: *195
+            endings: *196
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 45850)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 14246 waits for ShareLock on transaction 930; blocked by process 14248.\nProcess 14248 waits for ShareLock on transaction 929; blocked by process 14246.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,102) in relation \"counters\"\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 58078)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20032 waits for ShareLock on transaction 930; blocked by process 20038.\nProcess 20038 waits for ShareLock on transaction 929; blocked by process 20032.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,102) in relation \"counters\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700255.1437557, length: 0.34560251235961914}
-              changes: *179
+              clock: {start: 1798700769.689198, length: 0.2881593704223633}
+              changes: *182
               calls: []
               violation: null
               keys: []
@@ -1188,23 +1204,23 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: &236 {order: [A, B], pauses: [*14], swaps_workers: false}
+            plan: &238 {order: [A, B], pauses: [*14], swaps_workers: false}
             fault: null
-            steps: *194
-            events: &238 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Waited: 3}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+            steps: *197
+            events: &240 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Waited: 3}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
             trace:
             - *60
-            - *174
-            - *195
-            - &240 [*196, 2]
-            - *197
+            - *177
+            - *198
+            - &242 [*199, 2]
+            - *200
             - *62
             reached: 1
-            exchanges: *198
+            exchanges: *201
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700255.5019708, length: 0.17743396759033203}
+              clock: {start: 1798700770.002775, length: 0.166395902633667}
               changes: *56
               calls: []
               violation: null
@@ -1221,16 +1237,16 @@ Checked:
       - Reference:
           plan: *5
           fault: null
-          steps: *199
-          events: &202 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
-          trace: *200
+          steps: *202
+          events: &205 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
+          trace: *203
           reached: 0
-          exchanges: *201
-          endings: &203 {A: *16}
+          exchanges: *204
+          endings: &206 {A: *16}
           logs: {}
           state:
-            clock: {start: 1798700263.3058162, length: 0.07954025268554688}
-            changes: *179
+            clock: {start: 1798700777.5513551, length: 0.06016182899475098}
+            changes: *182
             calls: []
             violation: null
             keys: []
@@ -1241,16 +1257,16 @@ Checked:
       - Reference:
           plan: *5
           fault: null
-          steps: *199
-          events: *202
-          trace: *200
+          steps: *202
+          events: *205
+          trace: *203
           reached: 0
-          exchanges: *201
-          endings: *203
+          exchanges: *204
+          endings: *206
           logs: {}
           state:
-            clock: {start: 1798700263.3932433, length: 0.10189533233642578}
-            changes: *179
+            clock: {start: 1798700777.6328483, length: 0.048850059509277344}
+            changes: *182
             calls: []
             violation: null
             keys: []
@@ -1260,31 +1276,31 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: *204
+            plan: *207
             fault: null
             steps:
             - *92
-            - {slot: B, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *205, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *175
-            - *176
-            - &246 {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *208, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *178
+            - *179
+            - &248 {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *49
-            events: &247 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Waited: 1}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Ended: A}]
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Waited: 1}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Ended: A}]
             trace:
             - *95
-            - &305 [&209 {id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &306 [&315 {id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - *206
-            - &250 [{id: {actor: B, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: false}, 4]
-            - &211 [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            - &306 [&212 {id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &307 [&316 {id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - *209
+            - &251 [{id: {actor: B, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: false}, 4]
+            - &214 [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: [{slot: B, request: POST /shift, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *44]
-            endings: &251 {A: *16, B: *207}
+            endings: &252 {A: *16, B: *210}
             logs:
-              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 54062)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 14455 waits for ShareLock on transaction 1164; blocked by process 14457.\nProcess 14457 waits for ShareLock on transaction 1163; blocked by process 14455.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,2) in relation \"books\"\n----------------------------------------\n"
+              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 49334)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20385 waits for ShareLock on transaction 1164; blocked by process 20388.\nProcess 20388 waits for ShareLock on transaction 1163; blocked by process 20385.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,2) in relation \"books\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700262.9629116, length: 0.335129976272583}
-              changes: *179
+              clock: {start: 1798700777.2409737, length: 0.3010246753692627}
+              changes: *182
               calls: []
               violation: null
               keys: []
@@ -1299,23 +1315,23 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: &252 {order: [B, A], pauses: [*23], swaps_workers: false}
+            plan: &253 {order: [B, A], pauses: [*23], swaps_workers: false}
             fault: null
-            steps: *208
-            events: &254 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Waited: 3}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+            steps: *211
+            events: &255 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Waited: 3}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
             trace:
             - *95
             - *96
-            - &314 [*209, 3]
-            - &256 [*210, 2]
+            - &315 [*212, 3]
+            - &257 [*213, 2]
             - [{id: *41, position: 1, pauses_before: 1, is_uncontended: true}, 4]
-            - *211
+            - *214
             reached: 1
-            exchanges: *212
+            exchanges: *215
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700263.5077403, length: 0.1298835277557373}
+              clock: {start: 1798700777.6968985, length: 0.14406871795654297}
               changes: *56
               calls: []
               violation: null
@@ -1335,17 +1351,17 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*40, [&214 {file: server.py, line: 139, function: shift_all, is_package: false}, *213]], [*41, [&215 {file: server.py, line: 140, function: shift_all, is_package: false}, *213]]]
-          naming_table: [[2241665966, *214], [3096757254, *215]]
+          traces: [[*40, [&216 {file: server.py, line: 139, function: shift_all, is_package: false}, *130]], [*41, [&217 {file: server.py, line: 140, function: shift_all, is_package: false}, *130]]]
+          naming_table: [[2241665966, *216], [3096757254, *217]]
         fix: Untried
   - operations: [[POST /shift, POST /shift_all], false]
-    progress: *216
+    progress: *218
     background_tables: []
     evidence:
       serial:
       - plan: *34
         fault: null
-        steps: &237
+        steps: &239
         - *8
         - *9
         - *6
@@ -1355,17 +1371,17 @@ Checked:
         events: *39
         trace:
         - *31
-        - *132
+        - *134
         - *42
-        - *217
-        - *218
+        - *219
+        - *220
         - *43
         reached: 0
-        exchanges: &242 [*15, *55]
+        exchanges: &244 [*15, *55]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700255.7541652, length: 0.1701960563659668}
+          clock: {start: 1798700770.3212595, length: 0.10693192481994629}
           changes: *26
           calls: []
           violation: null
@@ -1376,27 +1392,27 @@ Checked:
           has_unread_keys: false
       - plan: *47
         fault: null
-        steps: &253
-        - *219
-        - *220
-        - *48
+        steps: &254
         - *221
         - *222
+        - *48
+        - *223
+        - *224
         - *49
         events: *50
         trace:
-        - *223
-        - *224
+        - *225
+        - *226
         - *53
-        - *141
-        - *142
+        - *143
+        - *144
         - *54
         reached: 0
-        exchanges: &257 [*55, *15]
+        exchanges: &258 [*55, *15]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700255.9339886, length: 0.18359827995300293}
+          clock: {start: 1798700770.4500027, length: 0.1125175952911377}
           changes: *26
           calls: []
           violation: null
@@ -1408,21 +1424,21 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: *180
+          plan: *183
           fault: null
-          steps: &227
-          - *219
-          - *220
+          steps: &229
+          - *221
+          - *222
           - *48
-          events: *182
-          trace: &228 [[{id: *51, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *52, position: 0, pauses_before: 0, is_uncontended: true}, 1], *225]
+          events: *185
+          trace: &230 [[{id: *51, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *52, position: 0, pauses_before: 0, is_uncontended: true}, 1], *227]
           reached: 0
-          exchanges: &229 [*55]
-          endings: *185
+          exchanges: &231 [*55]
+          endings: *188
           logs: {}
           state:
-            clock: {start: 1798700256.4997413, length: 0.06992959976196289}
-            changes: *226
+            clock: {start: 1798700770.8999598, length: 0.09209370613098145}
+            changes: *228
             calls: []
             violation: null
             keys: []
@@ -1431,18 +1447,18 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: *180
+          plan: *183
           fault: null
-          steps: *227
-          events: *182
-          trace: *228
+          steps: *229
+          events: *185
+          trace: *230
           reached: 0
-          exchanges: *229
-          endings: *185
+          exchanges: *231
+          endings: *188
           logs: {}
           state:
-            clock: {start: 1798700256.581869, length: 0.10546636581420898}
-            changes: *226
+            clock: {start: 1798700771.006024, length: 0.057270050048828125}
+            changes: *228
             calls: []
             violation: null
             keys: []
@@ -1452,31 +1468,31 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: *144
+            plan: *146
             fault: null
-            steps: &233
+            steps: &235
             - *8
-            - {slot: A, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *205, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *208, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *57
             - *58
-            - *230
-            - *30
-            events: *190
-            trace: &234
-            - *31
-            - *231
-            - &263 [&272 {id: *52, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - *148
             - *232
+            - *30
+            events: *193
+            trace: &236
+            - *31
+            - *233
+            - &264 [&273 {id: *52, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - *150
+            - *234
             - *62
             reached: 1
-            exchanges: &235 [{slot: A, request: POST /shift, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *55]
-            endings: *193
+            exchanges: &237 [{slot: A, request: POST /shift, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *55]
+            endings: *196
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 45898)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 14269 waits for ShareLock on transaction 954; blocked by process 14271.\nProcess 14271 waits for ShareLock on transaction 953; blocked by process 14269.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,87) in relation \"books\"\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 58106)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20088 waits for ShareLock on transaction 954; blocked by process 20090.\nProcess 20090 waits for ShareLock on transaction 953; blocked by process 20088.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,87) in relation \"books\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700256.143335, length: 0.34565305709838867}
-              changes: *226
+              clock: {start: 1798700770.5816524, length: 0.29409050941467285}
+              changes: *228
               calls: []
               violation: null
               keys: []
@@ -1486,19 +1502,19 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *144
+          - plan: *146
             fault: null
-            steps: *233
-            events: *190
-            trace: *234
+            steps: *235
+            events: *193
+            trace: *236
             reached: 1
-            exchanges: *235
-            endings: *193
+            exchanges: *237
+            endings: *196
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 45906)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 14279 waits for ShareLock on transaction 964; blocked by process 14281.\nProcess 14281 waits for ShareLock on transaction 963; blocked by process 14279.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,93) in relation \"books\"\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 58116)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20109 waits for ShareLock on transaction 964; blocked by process 20111.\nProcess 20111 waits for ShareLock on transaction 963; blocked by process 20109.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,93) in relation \"books\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700256.6982365, length: 0.3614628314971924}
-              changes: *226
+              clock: {start: 1798700771.0905316, length: 0.30181026458740234}
+              changes: *228
               calls: []
               violation: null
               keys: []
@@ -1511,23 +1527,23 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: *236
+            plan: *238
             fault: null
-            steps: *237
-            events: *238
+            steps: *239
+            events: *240
             trace:
             - *31
-            - *132
-            - &271 [*239, 3]
-            - *240
-            - *241
+            - *134
+            - &272 [*241, 3]
+            - *242
+            - *243
             - *62
             reached: 1
-            exchanges: *242
+            exchanges: *244
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700257.076762, length: 0.1703662872314453}
+              clock: {start: 1798700771.426847, length: 0.09938216209411621}
               changes: *26
               calls: []
               violation: null
@@ -1544,16 +1560,16 @@ Checked:
       - Reference:
           plan: *5
           fault: null
-          steps: *243
-          events: *202
-          trace: *244
+          steps: *245
+          events: *205
+          trace: *246
           reached: 0
-          exchanges: *245
-          endings: *203
+          exchanges: *247
+          endings: *206
           logs: {}
           state:
-            clock: {start: 1798700263.928753, length: 0.07875990867614746}
-            changes: *226
+            clock: {start: 1798700778.182949, length: 0.05834221839904785}
+            changes: *228
             calls: []
             violation: null
             keys: []
@@ -1564,16 +1580,16 @@ Checked:
       - Reference:
           plan: *5
           fault: null
-          steps: *243
-          events: *202
-          trace: *244
+          steps: *245
+          events: *205
+          trace: *246
           reached: 0
-          exchanges: *245
-          endings: *203
+          exchanges: *247
+          endings: *206
           logs: {}
           state:
-            clock: {start: 1798700264.0155632, length: 0.08049869537353516}
-            changes: *226
+            clock: {start: 1798700778.2596276, length: 0.06345558166503906}
+            changes: *228
             calls: []
             violation: null
             keys: []
@@ -1583,31 +1599,31 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &279 {order: [B, A], pauses: [*52], swaps_workers: false}
+            plan: &280 {order: [B, A], pauses: [*52], swaps_workers: false}
             fault: null
             steps:
-            - *219
-            - {slot: B, statement: *38, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *205, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *221
-            - *222
-            - *246
-            - *49
-            events: *247
-            trace:
+            - {slot: B, statement: *38, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *208, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *223
+            - *224
             - *248
+            - *49
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Waited: 1}, {Answered: 3}, {Answered: 1}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Ended: A}]
+            trace:
+            - *225
             - *249
-            - &284 [{id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - *250
-            - *211
+            - &285 [{id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - *251
+            - *214
             reached: 1
             exchanges: [{slot: B, request: POST /shift_all, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *15]
-            endings: *251
+            endings: *252
             logs:
-              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 54074)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 14475 waits for ShareLock on transaction 1181; blocked by process 14477.\nProcess 14477 waits for ShareLock on transaction 1180; blocked by process 14475.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,123) in relation \"counters\"\n----------------------------------------\n"
+              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 49352)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20410 waits for ShareLock on transaction 1181; blocked by process 20412.\nProcess 20412 waits for ShareLock on transaction 1180; blocked by process 20410.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,123) in relation \"counters\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700263.65066, length: 0.27077364921569824}
-              changes: *226
+              clock: {start: 1798700777.8768554, length: 0.29424452781677246}
+              changes: *228
               calls: []
               violation: null
               keys: []
@@ -1622,23 +1638,23 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: *252
+            plan: *253
             fault: null
-            steps: *253
-            events: *254
+            steps: *254
+            events: *255
             trace:
-            - *223
-            - *224
-            - *255
+            - *225
+            - *226
             - *256
+            - *257
             - [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 4]
-            - *211
+            - *214
             reached: 1
-            exchanges: *257
+            exchanges: *258
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700264.1088684, length: 0.11752915382385254}
+              clock: {start: 1798700778.341426, length: 0.12438535690307617}
               changes: *26
               calls: []
               violation: null
@@ -1658,37 +1674,37 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*12, [&258 {file: server.py, line: 131, function: shift, is_package: false}, *213]], [*13, [&259 {file: server.py, line: 132, function: shift, is_package: false}, *213]]]
-          naming_table: [[78341442, *258], [3325353658, *259]]
+          traces: [[*12, [&259 {file: server.py, line: 131, function: shift, is_package: false}, *130]], [*13, [&260 {file: server.py, line: 132, function: shift, is_package: false}, *130]]]
+          naming_table: [[78341442, *259], [3325353658, *260]]
         fix: Untried
   - operations: [[POST /summarize, POST /shift_all], false]
-    progress: &289 {coverage: {run: [4, 2], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    progress: &290 {coverage: {run: [4, 2], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
       - plan: *34
         fault: null
-        steps: &268
+        steps: &269
         - *64
         - *65
         - *66
-        - &261 {slot: B, statement: *37, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &262 {slot: B, statement: *38, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &262 {slot: B, statement: *37, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &263 {slot: B, statement: *38, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *105
         events: *39
-        trace: &269
+        trace: &270
         - *85
         - *87
         - *88
-        - *217
-        - *218
+        - *219
+        - *220
         - *43
         reached: 0
-        exchanges: &270 [*75, *55]
+        exchanges: &271 [*75, *55]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700257.3194294, length: 0.1345832347869873}
+          clock: {start: 1798700771.6174235, length: 0.13631296157836914}
           changes: *100
           calls: []
           violation: null
@@ -1699,27 +1715,27 @@ Checked:
           has_unread_keys: false
       - plan: *47
         fault: null
-        steps: &265
-        - *219
-        - *220
+        steps: &266
+        - *221
+        - *222
         - *48
         - *94
         - *128
         - *129
         events: *50
-        trace: &266
-        - *223
-        - *224
+        trace: &267
+        - *225
+        - *226
         - *53
         - *97
         - *98
         - *99
         reached: 0
-        exchanges: &267 [*55, *111]
+        exchanges: &268 [*55, *111]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700257.4655182, length: 0.18044567108154297}
+          clock: {start: 1798700771.8138945, length: 0.10268425941467285}
           changes: *100
           calls: []
           violation: null
@@ -1736,17 +1752,17 @@ Checked:
             fault: null
             steps:
             - *64
-            - *260
             - *261
             - *262
+            - *263
             - *105
             - *118
             events: *107
             trace:
             - *85
-            - *231
-            - *263
+            - *233
             - *264
+            - *265
             - *109
             - *110
             reached: 1
@@ -1754,7 +1770,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700257.6627302, length: 0.16726255416870117}
+              clock: {start: 1798700771.9439266, length: 0.0897209644317627}
               changes: *100
               calls: []
               violation: null
@@ -1771,15 +1787,15 @@ Checked:
       - Reference:
           plan: *47
           fault: null
-          steps: *265
+          steps: *266
           events: *50
-          trace: *266
+          trace: *267
           reached: 0
-          exchanges: *267
+          exchanges: *268
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700257.9893453, length: 0.14566659927368164}
+            clock: {start: 1798700772.195215, length: 0.14112377166748047}
             changes: *100
             calls: []
             violation: null
@@ -1791,15 +1807,15 @@ Checked:
       - Reference:
           plan: *34
           fault: null
-          steps: *268
+          steps: *269
           events: *39
-          trace: *269
+          trace: *270
           reached: 0
-          exchanges: *270
+          exchanges: *271
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700258.1606057, length: 0.1481940746307373}
+            clock: {start: 1798700772.3615377, length: 0.12508773803710938}
             changes: *100
             calls: []
             violation: null
@@ -1811,15 +1827,15 @@ Checked:
       - Reference:
           plan: *34
           fault: null
-          steps: *268
+          steps: *269
           events: *39
-          trace: *269
+          trace: *270
           reached: 0
-          exchanges: *270
+          exchanges: *271
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700258.6940463, length: 0.09666085243225098}
+            clock: {start: 1798700773.001053, length: 0.1313939094543457}
             changes: *100
             calls: []
             violation: null
@@ -1832,27 +1848,27 @@ Checked:
           run:
             plan: *123
             fault: null
-            steps: &276
+            steps: &277
             - *64
             - *65
             - *118
-            - *261
             - *262
+            - *263
             - *105
             events: *125
-            trace: &277
+            trace: &278
             - *85
             - *87
-            - *271
-            - [*272, 4]
-            - *273
+            - *272
+            - [*273, 4]
             - *274
+            - *275
             reached: 1
-            exchanges: &278 [*275, *55]
+            exchanges: &279 [*276, *55]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700257.843742, length: 0.12830734252929688}
+              clock: {start: 1798700772.0561788, length: 0.11313748359680176}
               changes: *100
               calls: []
               violation: null
@@ -1865,15 +1881,15 @@ Checked:
           replays:
           - plan: *123
             fault: null
-            steps: *276
+            steps: *277
             events: *125
-            trace: *277
+            trace: *278
             reached: 1
-            exchanges: *278
+            exchanges: *279
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700258.325452, length: 0.1914222240447998}
+              clock: {start: 1798700772.5115342, length: 0.1104276180267334}
               changes: *100
               calls: []
               violation: null
@@ -1884,15 +1900,15 @@ Checked:
               has_unread_keys: false
           - plan: *123
             fault: null
-            steps: *276
+            steps: *277
             events: *125
-            trace: *277
+            trace: *278
             reached: 1
-            exchanges: *278
+            exchanges: *279
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700258.5262403, length: 0.13509154319763184}
+              clock: {start: 1798700772.6357093, length: 0.10258841514587402}
               changes: *100
               calls: []
               violation: null
@@ -1906,29 +1922,29 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: *279
+            plan: *280
             fault: null
             steps:
-            - *219
-            - *220
+            - *221
+            - *222
             - *94
-            - *280
             - *281
+            - *282
             - *48
-            events: *282
+            events: *283
             trace:
-            - *223
-            - *283
+            - *225
+            - *284
             - [{id: *73, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [{id: *74, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - *284
-            - [*210, 5]
+            - *285
+            - [*213, 5]
             reached: 1
             exchanges: [*55, *75]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700261.4011555, length: 0.09929776191711426}
+              clock: {start: 1798700775.7474658, length: 0.09824776649475098}
               changes: *100
               calls: []
               violation: null
@@ -1944,23 +1960,23 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: *252
+            plan: *253
             fault: null
-            steps: *265
-            events: *254
+            steps: *266
+            events: *255
             trace:
-            - *223
-            - *224
-            - [*285, 3]
-            - *256
-            - *286
+            - *225
+            - *226
+            - [*286, 3]
+            - *257
             - *287
+            - *288
             reached: 1
-            exchanges: *267
+            exchanges: *268
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700261.5135915, length: 0.15654921531677246}
+              clock: {start: 1798700775.868429, length: 0.12187027931213379}
               changes: *100
               calls: []
               violation: null
@@ -1974,15 +1990,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: *288
+    follow_ups: *289
   - operations: [[POST /shift_all, POST /summarize], false]
-    progress: *289
+    progress: *290
     background_tables: []
     evidence:
       serial:
       - plan: *34
         fault: null
-        steps: &295
+        steps: &296
         - *35
         - *36
         - *6
@@ -1990,24 +2006,24 @@ Checked:
         - *83
         - *84
         events: *39
-        trace: &310
+        trace: &311
         - *60
-        - *174
+        - *177
         - *42
-        - *133
-        - *134
         - *135
+        - *136
+        - *137
         reached: 0
-        exchanges: &299 [*44, *80]
+        exchanges: &300 [*44, *80]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700258.9241853, length: 0.16061663627624512}
-          changes: &292
+          clock: {start: 1798700773.270604, length: 0.1078500747680664}
+          changes: &293
           - *45
           - *18
           - *46
-          - *290
+          - *291
           calls: []
           violation: null
           keys: []
@@ -2017,28 +2033,28 @@ Checked:
           has_unread_keys: false
       - plan: *47
         fault: null
-        steps: &311
-        - *137
-        - *291
-        - *162
-        - &302 {slot: A, statement: *37, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &303 {slot: A, statement: *38, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *153
-        events: *50
-        trace: &312
-        - *138
+        steps: &312
         - *139
+        - *292
+        - *164
+        - &303 {slot: A, statement: *37, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &304 {slot: A, statement: *38, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *155
+        events: *50
+        trace: &313
         - *140
-        - *177
-        - *178
+        - *141
+        - *142
+        - *180
+        - *181
         - *54
         reached: 0
-        exchanges: &313 [*155, *44]
+        exchanges: &314 [*157, *44]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700259.0953171, length: 0.16466760635375977}
-          changes: *292
+          clock: {start: 1798700773.398925, length: 0.13062405586242676}
+          changes: *293
           calls: []
           violation: null
           keys: []
@@ -2050,30 +2066,30 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: *186
+            plan: *189
             fault: null
             steps:
             - *35
             - *36
             - *82
-            - *145
-            - *146
+            - *147
+            - *148
             - *6
             events: *107
             trace:
             - *60
-            - *147
-            - *293
+            - *149
             - *294
-            - *188
-            - [*196, 5]
+            - *295
+            - *191
+            - [*199, 5]
             reached: 1
-            exchanges: [*44, *155]
+            exchanges: [*44, *157]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700259.2848365, length: 0.12529945373535156}
-              changes: *292
+              clock: {start: 1798700773.5661356, length: 0.11557173728942871}
+              changes: *293
               calls: []
               violation: null
               keys: []
@@ -2088,24 +2104,24 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: *236
+            plan: *238
             fault: null
-            steps: *295
-            events: *238
+            steps: *296
+            events: *240
             trace:
             - *60
-            - *174
-            - [*296, 3]
-            - *240
-            - *297
+            - *177
+            - [*297, 3]
+            - *242
             - *298
+            - *299
             reached: 1
-            exchanges: *299
+            exchanges: *300
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700259.4287307, length: 0.1445937156677246}
-              changes: *292
+              clock: {start: 1798700773.7085457, length: 0.12251091003417969}
+              changes: *293
               calls: []
               violation: null
               keys: []
@@ -2120,30 +2136,30 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: *300
+            plan: *301
             fault: null
             steps:
-            - *137
-            - *301
+            - *139
             - *302
             - *303
-            - *153
             - *304
-            events: *282
-            trace:
-            - *138
+            - *155
             - *305
+            events: *283
+            trace:
+            - *140
             - *306
             - *307
             - *308
             - *309
+            - *310
             reached: 1
             exchanges: [*80, *44]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700261.9978137, length: 0.1568903923034668}
-              changes: *292
+              clock: {start: 1798700776.3245218, length: 0.0725407600402832}
+              changes: *293
               calls: []
               violation: null
               keys: []
@@ -2159,16 +2175,16 @@ Checked:
       - Reference:
           plan: *34
           fault: null
-          steps: *295
+          steps: *296
           events: *39
-          trace: *310
+          trace: *311
           reached: 0
-          exchanges: *299
+          exchanges: *300
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700262.4871354, length: 0.06644558906555176}
-            changes: *292
+            clock: {start: 1798700776.5285146, length: 0.13837480545043945}
+            changes: *293
             calls: []
             violation: null
             keys: []
@@ -2179,16 +2195,16 @@ Checked:
       - Reference:
           plan: *47
           fault: null
-          steps: *311
+          steps: *312
           events: *50
-          trace: *312
+          trace: *313
           reached: 0
-          exchanges: *313
+          exchanges: *314
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700262.5688767, length: 0.06012392044067383}
-            changes: *292
+            clock: {start: 1798700776.6985104, length: 0.13525176048278809}
+            changes: *293
             calls: []
             violation: null
             keys: []
@@ -2198,30 +2214,30 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: *167
+            plan: *169
             fault: null
-            steps: &318
-            - *137
-            - *291
-            - *304
-            - *302
-            - *303
-            - *153
-            events: *169
-            trace: &319
-            - *138
+            steps: &319
             - *139
-            - *314
-            - [*315, 4]
-            - *316
+            - *292
+            - *305
+            - *303
+            - *304
+            - *155
+            events: *171
+            trace: &320
+            - *140
+            - *141
+            - *315
+            - [*316, 4]
             - *317
+            - *318
             reached: 1
-            exchanges: &320 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "1 4"}, *44]
+            exchanges: &321 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "1 4"}, *44]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700262.1738353, length: 0.2810218334197998}
-              changes: *292
+              clock: {start: 1798700776.4148667, length: 0.09142231941223145}
+              changes: *293
               calls: []
               violation: null
               keys: []
@@ -2231,18 +2247,18 @@ Checked:
               has_unread_keys: false
           number: 4
           replays:
-          - plan: *167
+          - plan: *169
             fault: null
-            steps: *318
-            events: *169
-            trace: *319
+            steps: *319
+            events: *171
+            trace: *320
             reached: 1
-            exchanges: *320
+            exchanges: *321
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700262.6465802, length: 0.06773853302001953}
-              changes: *292
+              clock: {start: 1798700776.86819, length: 0.12380266189575195}
+              changes: *293
               calls: []
               violation: null
               keys: []
@@ -2253,7 +2269,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: *321
+    follow_ups: *322
   unchecked: []
   independent: []
   aborted: null

@@ -1,9 +1,24 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[transfer, transfer], false]
+  - operations: [[transfer, transfer], false]
     progress: {coverage: {run: [1, 1], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &15 {order: [A, B], pauses: [], swaps_workers: false}
@@ -16,11 +31,11 @@ Checked:
         events: &17 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
         trace: &18 [&20 [{id: &8 {actor: A, label: 3075219141, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], &46 [{id: &9 {actor: A, label: 673098291, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &6 {actor: B, label: 3075219141, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: &7 {actor: B, label: 673098291, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
-        exchanges: &19 [&11 {slot: A, request: POST /transfer, status: 200, location: null, is_dropped: false, body: []}, &10 {slot: B, request: POST /transfer, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &19 [&11 {slot: A, request: POST /transfer, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &10 {slot: B, request: POST /transfer, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &12 {A: &4 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798592243.4378726, length: 0.27527642250061035}
+          clock: {start: 1798700790.1946971, length: 0.1717994213104248}
           changes: &13
           - &50
             table: &5
@@ -44,7 +59,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &14 [14807, 15013, 16623, 25384, 33213, 34013, 34729, 35591, 36491, 38463, 38737, 40255, 40257, 40259, 40751, 41165, 41591, 42363, 44453, 44863, 45365, 46527]
+          ports: &14 [13370, 13757, 20248, 24199, 33435, 34133, 34773, 35393, 37577, 38447, 38833, 39729, 40247, 41169, 42215, 42427, 43335, 43533, 44267, 44907, 45637, 46833]
           delay_queues: []
           has_unread_keys: false
       - plan: &25 {order: [B, A], pauses: [], swaps_workers: false}
@@ -61,7 +76,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592243.7705913, length: 0.30883288383483887}
+          clock: {start: 1798700790.3992, length: 0.13909125328063965}
           changes: *13
           calls: []
           violation: null
@@ -80,7 +95,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592238.9707103, length: 0.221451997756958}
+          clock: {start: 1798700785.99162, length: 0.13762617111206055}
           changes: *13
           calls: []
           violation: null
@@ -103,7 +118,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798592244.1346529, length: 0.23121047019958496}
+              clock: {start: 1798700790.5781493, length: 0.12604832649230957}
               changes: *13
               calls: []
               violation: null
@@ -118,8 +133,9 @@ Checked:
           has_late_job: false
           count: 2
     follow_ups: []
-  - cast: [[total, total], false]
+  - operations: [[total, total], false]
     progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: *15
@@ -140,11 +156,11 @@ Checked:
         - [&48 {id: &29 {actor: B, label: 808591729, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [&49 {id: &30 {actor: B, label: 195152103, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &40 [&35 {slot: A, request: 'POST /total?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &34 {slot: B, request: 'POST /total?buyer=2', status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &40 [&35 {slot: A, request: 'POST /total?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &34 {slot: B, request: 'POST /total?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592249.4346569, length: 0.47278523445129395}
+          clock: {start: 1798700795.1176705, length: 0.13777971267700195}
           changes: &36 [{table: &24 {name: totals, columns: [{name: buyer, is_key: true, data_type: "", is_generated: false}, {name: total, is_key: false, data_type: "", is_generated: false}], quoted: public.totals, is_view: false}, row: ["1", "200"], count: 1}, &52 {table: *24, row: ["2", "200"], count: 1}]
           calls: []
           violation: null
@@ -175,7 +191,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592249.9526958, length: 0.28879570960998535}
+          clock: {start: 1798700795.284184, length: 0.15169072151184082}
           changes: *36
           calls: []
           violation: null
@@ -194,7 +210,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592244.7929733, length: 0.26758456230163574}
+          clock: {start: 1798700790.9626124, length: 0.12897491455078125}
           changes: *36
           calls: []
           violation: null
@@ -223,7 +239,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798592250.3018553, length: 0.4193572998046875}
+              clock: {start: 1798700795.4506407, length: 0.08783197402954102}
               changes: *36
               calls: []
               violation: null
@@ -238,8 +254,9 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[transfer, total], false]
+  - operations: [[transfer, total], false]
     progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: *15
@@ -262,7 +279,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592250.7414987, length: 0.3633739948272705}
+          clock: {start: 1798700795.561527, length: 0.08103513717651367}
           changes: &63
           - *50
           - &79
@@ -302,7 +319,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592251.1675196, length: 0.3719666004180908}
+          clock: {start: 1798700795.6542947, length: 0.10052800178527832}
           changes: *63
           calls: []
           violation: null
@@ -324,7 +341,7 @@ Checked:
           endings: *12
           logs: {}
           state:
-            clock: {start: 1798592252.1181684, length: 0.3100466728210449}
+            clock: {start: 1798700795.8827965, length: 0.10387516021728516}
             changes: *63
             calls: []
             violation: null
@@ -344,7 +361,7 @@ Checked:
           endings: *12
           logs: {}
           state:
-            clock: {start: 1798592252.4818988, length: 0.31751298904418945}
+            clock: {start: 1798700796.0049033, length: 0.12824773788452148}
             changes: *63
             calls: []
             violation: null
@@ -375,7 +392,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798592251.6202257, length: 0.4405355453491211}
+              clock: {start: 1798700795.7871559, length: 0.07894659042358398}
               changes: &84
               - *50
               - *79
@@ -401,7 +418,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798592252.8627799, length: 0.31309938430786133}
+              clock: {start: 1798700796.169095, length: 0.12000250816345215}
               changes: *84
               calls: []
               violation: null
@@ -435,7 +452,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798592253.2292237, length: 0.27439427375793457}
+              clock: {start: 1798700796.324697, length: 0.14353418350219727}
               changes:
               - *50
               - *79
@@ -460,8 +477,10 @@ Checked:
       - window_end: UPDATE accounts SET balance = balance + 10 WHERE id = 2
         sources:
           was_tried: true
-          traces: [[*29, [{file: server.py, line: 43, function: one, is_package: false}, &87 {file: server.py, line: 93, function: null, is_package: false}, &88 {file: server.py, line: 93, function: total, is_package: false}, &86 {file: server.py, line: 207, function: do_POST, is_package: false}]], [*30, [&89 {file: server.py, line: 94, function: total, is_package: false}, *86]]]
-          naming_table: [[808591729, *87], [808591729, *88], [195152103, *89]]
+          traces:
+          - [*28, &86 [{file: server.py, line: 44, function: one, is_package: false}, &87 {file: server.py, line: 108, function: null, is_package: false}, &88 {file: server.py, line: 108, function: total, is_package: false}, {file: server.py, line: 315, function: do_POST, is_package: false}]]
+          - [*29, *86]
+          naming_table: [&89 [808591729, *87], &90 [808591729, *88], *89, *90]
         fix: Untried
   unchecked: []
   independent: []
