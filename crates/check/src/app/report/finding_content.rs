@@ -177,7 +177,7 @@ fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<
         }
     };
     let count = |schedules: &usize| counted(*schedules as u64, "schedule", "schedules");
-    let (status, text) = match trial {
+    let (status, mut text) = match trial {
         Trial::Verified { schedules, errors } => {
             let result = match schedules {
                 1 => "the only schedule ends with the right data".to_owned(),
@@ -231,6 +231,10 @@ fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<
             ),
         ),
     };
+    // A trial runs two operations, but an index constrains all of them.
+    if matches!(candidate, Candidate::UniqueIndex { .. }) && trial.errors_of_pass().is_some() {
+        text += " Add it only if no other feature allows two such rows.";
+    }
     Fix { status, tried: Some(tried), text }
 }
 
