@@ -184,6 +184,16 @@ def summarize(db: Connection) -> str:
     return f"{total} {one(db, 'SELECT shelf FROM books')}"
 
 
+def relocate(db: Connection) -> int:
+    """The list of invoices is stale too, but decides nothing."""
+    shelf = one(db, "SELECT shelf FROM books WHERE title = 'Emma'")
+    one(db, "SELECT id FROM invoices WHERE order_id = 8")
+    if shelf == 2:
+        db.execute("UPDATE books SET shelf = 1 WHERE title = 'Emma'")
+        db.execute("INSERT INTO invoices (order_id) VALUES (8)")
+    return 200
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"])).decode()

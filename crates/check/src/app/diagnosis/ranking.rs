@@ -20,7 +20,7 @@ use crate::app::{
         timeline::{Time, Timeline},
     },
     model::{
-        ids::Role,
+        ids::{Role, Slot},
         overlap::{Access, Overlap, overlap},
         statement::{reply::Reply, sql_facts::Kind},
         step::{Step, StepIndex},
@@ -94,6 +94,11 @@ struct Preference {
     stores_total: bool,
     is_decisive: bool,
     form: Form,
+    /// The read is of the table in which the victim first departs from its serial run. Its further
+    /// writes only follow from that.
+    decides_first_write: bool,
+    /// A read after the write that the rival has missed did not lead to it.
+    reads_first: bool,
     /// Both make the same check and the same write.
     is_symmetric: bool,
     is_damaging: bool,
@@ -143,26 +148,7 @@ pub(super) fn cycles(run: FailedRun<'_>) -> Vec<Cycle> {
     });
     edges.truncate(EDGES_MAX);
 
-    let gravest = run.harm.differences.iter().min_by_key(|diff| Impact::of(diff));
-    let extra = gravest.filter(|diff| matches!(diff.kind, DiffKind::Extra { .. }));
-    let damage = extra.into_iter().flat_map(|diff| failed_run::damaging_writes(timeline, diff));
-    let harmed_at =
-        damage.filter_map(|write| timeline.visible_at(write)).max().unwrap_or(Time::MAX);
-    let routine = timeline.all().filter(|step| run.is_routine_refusal(*step)).collect();
-    let misses = edges.iter().filter(|edge| {
-        edge.kind == ReadWrite && inserts_sought_row(&timeline[edge.to], &timeline[edge.from])
-    });
-    let lacking_row = misses.map(|edge| edge.from).collect();
-    let wrong_row = difference_order::gravest_first(run, &[])
-        .into_iter()
-        .next()
-        .filter(|diff| !matches!(diff.kind, DiffKind::Extra { .. }));
-    let damaging =
-        wrong_row.map(|diff| failed_run::damaging_writes(timeline, &diff)).unwrap_or_default();
-    let is_blind = |role: &Role| !run.has_right_data() && run.writes_blindly(*role);
-    let blind = Role::OPERATIONS.into_iter().filter(is_blind).collect();
-    let sources = timeline.all().filter(|read| run.cell_from(*read).is_some()).collect();
-    let ranker = Ranker { run, harmful, sources, blind, routine, damaging, lacking_row, harmed_at };
+    let ranker = Ranker::new(run, harmful, &edges);
     let mut ranked = Vec::new();
     let mut preferred = None;
     for &out in &edges {
@@ -224,7 +210,8 @@ fn through_overwrite(cycle: Cycle, edges: &[Dependency], timeline: &Timeline<'_>
     let is_detour = out.kind == ReadWrite
         && back.kind != WriteRead
         && back.from != out.to
-        && timeline[back.to].statement.kind != Kind::Redis;
+        && timeline[back.to].statement.kind != Kind::Redis
+        && !inserts_sought_row(&timeline[out.to], &timeline[out.from]);
     Cycle { out, back: *overwrite.filter(|_| is_detour).unwrap_or(&back) }
 }
 
@@ -256,6 +243,8 @@ fn inserts_sought_row(write: &Step, read: &Step) -> bool {
 struct Ranker<'a> {
     run: FailedRun<'a>,
     harmful: BTreeSet<StepIndex>,
+    /// Of each operation, the first write that it does not make when it comes second.
+    departures: Vec<StepIndex>,
     /// The reads that have supplied a wrong value.
     sources: BTreeSet<StepIndex>,
     /// The operations whose writes do not depend on what they have missed.
@@ -270,7 +259,37 @@ struct Ranker<'a> {
     harmed_at: Time,
 }
 
-impl Ranker<'_> {
+impl<'a> Ranker<'a> {
+    fn new(run: FailedRun<'a>, harmful: BTreeSet<StepIndex>, edges: &[Dependency]) -> Self {
+        let timeline = run.timeline;
+        let gravest = run.harm.differences.iter().min_by_key(|diff| Impact::of(diff));
+        let extra = gravest.filter(|diff| matches!(diff.kind, DiffKind::Extra { .. }));
+        let damage = extra.into_iter().flat_map(|diff| failed_run::damaging_writes(timeline, diff));
+        let harmed_at =
+            damage.filter_map(|write| timeline.visible_at(write)).max().unwrap_or(Time::MAX);
+        let routine = timeline.all().filter(|step| run.is_routine_refusal(*step)).collect();
+        let misses = edges.iter().filter(|edge| {
+            edge.kind == ReadWrite && inserts_sought_row(&timeline[edge.to], &timeline[edge.from])
+        });
+        let lacking_row = misses.map(|edge| edge.from).collect();
+        let wrong_row = difference_order::gravest_first(run, &[])
+            .into_iter()
+            .next()
+            .filter(|diff| !matches!(diff.kind, DiffKind::Extra { .. }));
+        let damaging =
+            wrong_row.map(|diff| failed_run::damaging_writes(timeline, &diff)).unwrap_or_default();
+        let is_blind = |role: &Role| !run.has_right_data() && run.writes_blindly(*role);
+        let blind = Role::OPERATIONS.into_iter().filter(is_blind).collect();
+        let sources = timeline.all().filter(|read| run.cell_from(*read).is_some()).collect();
+        let departs =
+            |write: &StepIndex| timeline.is_lasting_work(*write) && run.is_skipped_serially(*write);
+        let departures = Slot::OPERATIONS
+            .into_iter()
+            .filter_map(|slot| timeline.of(slot).find(departs))
+            .collect();
+        Self { run, harmful, departures, sources, blind, routine, damaging, lacking_row, harmed_at }
+    }
+
     fn preference(&self, rank: Rank, Cycle { out, back }: Cycle) -> Preference {
         let timeline = self.run.timeline;
         let [read, missed, earlier, last] = Cycle { out, back }.steps().map(|step| &timeline[step]);
@@ -303,6 +322,11 @@ impl Ranker<'_> {
             stores_total: stores_read && !reads_row,
             is_decisive: rank.is_decisive,
             form: rank.form,
+            decides_first_write: self.departures.iter().any(|write| {
+                timeline.actor(*write) == read.slot
+                    && timeline[*write].statement.target == missed.statement.target
+            }),
+            reads_first: timeline.time(out.from) < timeline.time(back.to),
             is_symmetric: rank.form == Form::WriteSkew
                 && missed.statement.label() == last.statement.label()
                 && read.statement.label() == earlier.statement.label()
