@@ -92,6 +92,8 @@ struct Preference {
     stores_read: bool,
     /// A total that is computed again replaces the equal value of the row.
     stores_total: bool,
+    /// False if the victim had already departed from its serial run.
+    precedes_departure: bool,
     is_decisive: bool,
     form: Form,
     /// The read is of the table in which the victim first departs from its serial run. Its further
@@ -295,7 +297,9 @@ impl<'a> Ranker<'a> {
         let [read, missed, earlier, last] = Cycle { out, back }.steps().map(|step| &timeline[step]);
         let is_routine =
             self.routine.contains(&back.to) || self.is_bookkeeping(read) && read.is_turned_down();
-        let is_unused = read.is_read() && self.blind.contains(&read.role());
+        // Without `FROM`, the name of a table is only an alias.
+        let is_alias = !read.statement.tables.is_empty() && !read.statement.facts.mentions("from");
+        let is_unused = read.is_read() && (is_alias || self.blind.contains(&read.role()));
         // A violated unique key is explained by a write to its own table, and explains no earlier harm.
         let is_detour = self.lacking_row.contains(&out.from) && !inserts_sought_row(missed, read)
             || last.reply.is_error()
@@ -305,8 +309,10 @@ impl<'a> Ranker<'a> {
             && timeline.after(back.to).any(|later| self.harmful.contains(&later));
         let stores_read = back.kind == WriteWrite
             && self.sources.contains(&out.from)
-            && self.harmful.contains(&back.to)
+            && self.damaging.contains(&back.to)
             && timeline.time(out.from) < timeline.time(back.to);
+        let departure =
+            self.departures.iter().copied().find(|write| timeline.actor(*write) == read.slot);
         let reads_row = read.statement.facts.aggregates.is_empty();
         let (is_paused, [read_at, written_at], missed_at) = rank.position;
         Preference {
@@ -320,12 +326,12 @@ impl<'a> Ranker<'a> {
             is_unchecked,
             stores_read,
             stores_total: stores_read && !reads_row,
+            precedes_departure: departure
+                .is_none_or(|write| timeline.time(out.from) <= timeline.time(write)),
             is_decisive: rank.is_decisive,
             form: rank.form,
-            decides_first_write: self.departures.iter().any(|write| {
-                timeline.actor(*write) == read.slot
-                    && timeline[*write].statement.target == missed.statement.target
-            }),
+            decides_first_write: departure
+                .is_some_and(|write| timeline[write].statement.target == missed.statement.target),
             reads_first: timeline.time(out.from) < timeline.time(back.to),
             is_symmetric: rank.form == Form::WriteSkew
                 && missed.statement.label() == last.statement.label()
