@@ -194,6 +194,17 @@ def relocate(db: Connection) -> int:
     return 200
 
 
+def add_line(db: Connection) -> int:
+    """One at a time, the second request finds its invoice through the session."""
+    invoice = one(db, "SELECT vars FROM session WHERE id = 1")
+    if invoice == "draft":
+        invoice = one(db, "SELECT id FROM invoices WHERE order_id = 9")
+        invoice = invoice or one(db, "INSERT INTO invoices (order_id) VALUES (9) RETURNING id")
+        db.execute("UPDATE session SET vars = %s WHERE id = 1", [invoice])
+    one(db, "SELECT count(*) FROM invoices")
+    return 200
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"])).decode()

@@ -313,25 +313,33 @@ impl<'a> Ranker<'a> {
             && timeline.time(out.from) < timeline.time(back.to);
         let departure =
             self.departures.iter().copied().find(|write| timeline.actor(*write) == read.slot);
+        let precedes_departure =
+            departure.is_none_or(|write| timeline.time(out.from) <= timeline.time(write));
+        let decides_first_write = departure
+            .is_some_and(|write| timeline[write].statement.target == missed.statement.target);
+        // It needs no serial twin as evidence: the second operation may find the row in another way.
+        let is_duplicate =
+            precedes_departure && decides_first_write && inserts_sought_row(missed, read);
         let reads_row = read.statement.facts.aggregates.is_empty();
         let (is_paused, [read_at, written_at], missed_at) = rank.position;
         Preference {
             precedes_harm: rank.precedes_harm,
             has_consequence: !is_routine && !is_unused,
-            has_evidence: rank.relevance.has_evidence,
+            has_evidence: rank.relevance.has_evidence || is_duplicate,
             is_direct: rank.relevance.is_direct,
             avoids_bookkeeping: !self.is_bookkeeping(missed) && !self.is_bookkeeping(last),
-            touches_harm: rank.relevance.touches_harm || is_unchecked || stores_read,
+            touches_harm: rank.relevance.touches_harm
+                || is_unchecked
+                || stores_read
+                || is_duplicate,
             stays_in_table: !is_detour,
             is_unchecked,
             stores_read,
             stores_total: stores_read && !reads_row,
-            precedes_departure: departure
-                .is_none_or(|write| timeline.time(out.from) <= timeline.time(write)),
+            precedes_departure,
             is_decisive: rank.is_decisive,
             form: rank.form,
-            decides_first_write: departure
-                .is_some_and(|write| timeline[write].statement.target == missed.statement.target),
+            decides_first_write,
             reads_first: timeline.time(out.from) < timeline.time(back.to),
             is_symmetric: rank.form == Form::WriteSkew
                 && missed.statement.label() == last.statement.label()
