@@ -26,7 +26,7 @@ pub(super) struct Focus {
     pub columns: Vec<String>,
     /// The columns by which rows are selected.
     pub keys: BTreeSet<String>,
-    /// Those by which a blamed read has looked for a row in vain.
+    /// The key columns of a blamed read that found no row.
     pub sought: BTreeSet<String>,
 }
 
