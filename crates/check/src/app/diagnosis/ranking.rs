@@ -76,7 +76,6 @@ struct Rank {
 /// The cycle with the greatest one explains the harm. It refines [`Rank`], and its fields count in
 /// this order.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
-
 struct Preference {
     precedes_harm: bool,
     /// False if the victim acts alike without concurrency.
