@@ -2,7 +2,7 @@
 
 use std::{
     fs::{self, Permissions},
-    os::unix::fs::PermissionsExt,
+    os::unix::{fs::PermissionsExt, process::ExitStatusExt},
     process::Stdio,
 };
 
@@ -15,8 +15,9 @@ use tokio::{process::Command, time};
 
 use crate::support::{
     binary,
-    check_app_command::{check_app, run},
+    check_app_command::{check_app, run, shell},
     cpu_budget::{Share, reserve},
+    locklab_server::until,
     process_tree::words,
     timeouts::DEADLINE,
 };
@@ -123,4 +124,21 @@ async fn ctrl_c_leaves_no_process_and_no_file() {
     assert_eq!(status.code(), Some(130));
     assert_eq!(processes_with(&variable), [""; 0]);
     assert_eq!(fs::read_dir(&folder).unwrap().count(), 0);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_kill_leaves_no_temporary_file() {
+    let folder = tempfile::tempdir().unwrap();
+    fs::set_permissions(&folder, Permissions::from_mode(0o1777)).unwrap();
+    let serve = r#"echo $$ >"$PIDFILE"; kill -KILL $CHECK_PID"#;
+    let mut command = shell(&format!(
+        "export CHECK_PID=$$; exec locklab check-app --jobs 2 --setup ./schema.sh --serve '{serve}' -- true"
+    ));
+    command.env("TMPDIR", folder.path());
+    let _cpu = reserve(Share::HalfCore).await;
+    let output = binary::output(command).await;
+    assert_eq!(output.status.signal(), Some(Signal::SIGKILL as i32), "{output:?}");
+    until("the temporary folder is empty", async || fs::read_dir(&folder).unwrap().count() == 0)
+        .await;
 }

@@ -18,4 +18,5 @@ mod redis_seed;
 mod seed;
 mod seed_switch;
 pub(crate) mod servers;
+mod temp_folder;
 mod worker_startup;

@@ -22,6 +22,7 @@ use crate::{
             hooks::Hooks,
             isolation,
             output_excerpt::excerpt,
+            temp_folder::TempFolder,
         },
         waits,
     },
@@ -56,7 +57,7 @@ pub(crate) struct Commands<'a> {
     pub environment: Environment,
     pub gate: Gate,
     /// Has the pid files, which a killed server cannot remove itself.
-    pub pid_folder: Option<tempfile::TempDir>,
+    pub pid_folder: Option<TempFolder>,
     pub hooks: Option<&'a Hooks>,
 }
 
@@ -256,8 +257,9 @@ pub(crate) fn reserve_port() -> Fallible<SocketAddr> {
 }
 
 /// A temporary folder, if the command of the application or the worker asks for a pid file.
-pub(super) fn pid_folder(project: &Project) -> Fallible<Option<tempfile::TempDir>> {
+pub(super) fn pid_folder(project: &Project) -> Fallible<Option<TempFolder>> {
     let mut commands = project.serve.iter().chain(&project.worker);
     let is_wanted = commands.any(|command| command.to_string_lossy().contains(PIDFILE));
-    Ok(is_wanted.then(|| tempfile::TempDir::with_prefix("locklab-pids-")).transpose()?)
+    let create = || tempfile::TempDir::with_prefix("locklab-pids-").and_then(TempFolder::new);
+    Ok(is_wanted.then(create).transpose()?)
 }

@@ -12,11 +12,10 @@ use nix::{
     sys::signal::{Signal, kill},
     unistd::Pid,
 };
-use tempfile::TempDir;
 
 use crate::app::{
     model::stack::{HOOK_FOLDER, StackDump},
-    testbed::environment,
+    testbed::{environment, temp_folder::TempFolder},
 };
 
 /// A process without a hook ignores it, and servers leave it alone.
@@ -33,7 +32,7 @@ const FILES: [(&str, &str); 6] = [
 
 /// Dropping it removes its files.
 pub(crate) struct Hooks {
-    folder: TempDir,
+    folder: TempFolder,
     /// What loads them into a command.
     pub(super) variables: Vec<(String, String)>,
 }
@@ -43,7 +42,8 @@ impl Hooks {
         let folder = tempfile::Builder::new()
             .prefix(HOOK_FOLDER)
             .permissions(Permissions::from_mode(0o700))
-            .tempdir()?;
+            .tempdir()
+            .and_then(TempFolder::new)?;
         let root = fs::canonicalize(folder.path())?;
         // The variables have no way to quote a separator.
         let is_plain =

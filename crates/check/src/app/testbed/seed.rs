@@ -9,7 +9,6 @@ use std::{
 };
 
 use sha2::{Digest, Sha256};
-use tempfile::TempDir;
 
 use crate::{
     app::{
@@ -18,6 +17,7 @@ use crate::{
             database::server::{self, Server},
             environment::{self, Environment},
             redis_dump::RedisDump,
+            temp_folder::TempFolder,
         },
     },
     engine::inconclusive::{Fallible, Inconclusive, inconclusive},
@@ -30,7 +30,7 @@ pub(crate) struct Seed {
     folder: PathBuf,
     /// Whether an earlier check made it.
     pub is_reused: bool,
-    _temporary: Option<TempDir>,
+    _temporary: Option<TempFolder>,
 }
 
 /// Where a project's seed is kept between checks.
@@ -59,6 +59,7 @@ impl Seed {
             Some((folder, cache)) => (folder, Some(cache)),
             None => (builder.tempdir()?, None),
         };
+        let temporary = TempFolder::new(temporary)?;
         server.save(&temporary.path().join(DATABASE)).await?;
         let mut file = BufWriter::new(File::create(temporary.path().join(REDIS))?);
         serde_json::to_writer(&mut file, redis)?;
