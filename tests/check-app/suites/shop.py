@@ -83,6 +83,14 @@ def truncate():
         sql("TRUNCATE orders, products RESTART IDENTITY")
 
 
+def truncate_dynamically():
+    sql(
+        "SET foreign_key_checks = 0, @sql = CONCAT('TRUNCATE ', 'products')",
+        "PREPARE cleanup FROM @sql",
+        "EXECUTE cleanup",
+    )
+
+
 def create_routines():
     sql(
         "CREATE MATERIALIZED VIEW sales AS SELECT count(*) FROM orders",

@@ -35,6 +35,13 @@ async fn a_suite_may_truncate() {
     }
 }
 
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suite_may_truncate_with_dynamic_sql() {
+    let suite = "/like /truncate_dynamically seed /buy truncate_dynamically";
+    assert_races(&record("--db mysql", "migrate seed", suite).await, &["/like", "/buy"]);
+}
+
 async fn migrates(flags: &str) {
     let suite =
         "migrate seed /like /rename_column /star recreate_database /migrate seed /buy drop_tables";

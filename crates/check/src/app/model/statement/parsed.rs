@@ -11,7 +11,7 @@ use crate::{
         footprint::Footprint,
         sql_facts::{
             Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
-            interior, keyword, main_table, releases_all_locks, target,
+            interior, keyword, main_table, may_define_dynamic_sql, releases_all_locks, target,
         },
         sql_tokenizer::{Clauses, Sql, Word, map_quoted},
     },
@@ -218,6 +218,14 @@ impl Statement {
         };
         statement.facts.resets |= parts.iter().any(|words| keyword(words, 0) == "do")
             && parsed.iter().any(|sql| sql.mentions("truncate "));
+        // `EXECUTE` hides its text, so the statement that has the text stands for it.
+        if dialect == Dialect::Mysql
+            && parts.iter().any(|words| may_define_dynamic_sql(words))
+            && parsed.iter().any(|sql| sql.mentions("truncate "))
+        {
+            statement.kind = Kind::Write;
+            statement.defeats_undo_log = true;
+        }
         let mut effective = parts.iter().zip(kinds()).filter(|(_, kind)| *kind >= Kind::Read);
         let mut held = parts.iter().zip(kinds()).filter(|(_, kind)| *kind != Kind::Incidental);
         statement.is_pool_reset =

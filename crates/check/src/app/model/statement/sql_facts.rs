@@ -323,6 +323,14 @@ pub(super) fn defeats_undo_log(words: &[Word], dialect: Dialect, catalog: &Catal
     }
 }
 
+/// Whether a MySQL statement prepares SQL from a string, or sets a variable that may be prepared.
+pub(super) fn may_define_dynamic_sql(words: &[Word]) -> bool {
+    match keyword(words, 0) {
+        "set" | "prepare" | "execute" => true,
+        verb => verb == "select" && has_phrase(words, "into"),
+    }
+}
+
 fn is_lock_function(Word { name, is_call, .. }: &Word) -> bool {
     let of_mysql =
         ["get_lock", "release_lock", "release_all_locks", "is_free_lock", "is_used_lock"];
