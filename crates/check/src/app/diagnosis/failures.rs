@@ -146,8 +146,15 @@ pub(super) fn overlapping_calls(FailedRun { timeline, .. }: FailedRun<'_>) -> Op
                 && timeline.visible_at(*other) > Some(timeline.time(call))
         })?;
         let [victim, rival] = [call, first].map(|step| timeline.actor(step));
-        let cause = format!("{victim} called {name} before {rival}'s call was committed, so its check missed that write.");
+        let cause = format!(
+            "{victim} called {name} before {rival}'s call was committed, so its check missed \
+             that write."
+        );
         let explanation = Explanation::new(cause, Advice::LockInCheck).at(&[call]).beside([first]);
-        Some(Explanation { hides_cycle: true, is_fallback: true, ..explanation.trying([Candidate::Serializable]) })
+        Some(Explanation {
+            hides_cycle: true,
+            is_fallback: true,
+            ..explanation.trying([Candidate::Serializable])
+        })
     })
 }
