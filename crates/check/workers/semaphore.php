@@ -1,6 +1,6 @@
 <?php // apt-get install php-cli php-redis; locklab check --holders 3 -- php worker.php
 const PERMITS = 3;
-const TTL_MS = 2000; // longer than your slowest call
+const TTL_MS = 10000; // longer than your slowest call
 
 // A sorted set of holders, scored by their deadlines on the clock of Redis.
 const ACQUIRE = <<<'LUA'
