@@ -1,7 +1,7 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all servers binary build test-build test test-slow test-current test-all \
   test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases test-client-cases test-kind-cases test-other-cases case record-case \
-  test-nemesis test-packages lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
+  test-current-cases test-nemesis test-packages lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
 .NOTPARALLEL:
@@ -232,6 +232,9 @@ test-nemesis: install-backends test-build ## run two minutes of nemesis, with th
 
 test-current: install-current install-check install-examples ## run the version-dependent tests on current MySQL, PostgreSQL, Valkey and etcd
 	@scripts/test-current
+
+test-current-cases: install-current install-check install-examples
+	@scripts/test-current cases
 
 # .ci/run sets this to `--deny warnings`.
 LINT_FLAGS ?=

@@ -68,7 +68,9 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [test-check, test-client-cases, test-kind-cases, test-other-cases, bench-real-bugs, bare-machine]
+        stage:
+          [test-check, test-client-cases, test-kind-cases, test-other-cases, test-current-cases,
+           bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: *debian
