@@ -205,6 +205,13 @@ def add_line(db: Connection) -> int:
     return 200
 
 
+def double(db: Connection) -> int:
+    """It writes what it has read, but the read has computed that."""
+    touched = one(db, "SELECT 2 * touched + 1 AS touched FROM counters WHERE name = 'likes'")
+    db.execute("UPDATE counters SET total = 9, touched = %s WHERE name = 'likes'", [touched])
+    return 200
+
+
 class Handler(BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         body = self.rfile.read(int(self.headers["Content-Length"])).decode()

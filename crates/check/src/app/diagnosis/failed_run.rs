@@ -96,6 +96,17 @@ impl FailedRun<'_> {
         })
     }
 
+    /// Whether a row that the serial runs change had the wrong value of this cell before them.
+    pub(super) fn is_seed_value(&self, table: &str, cell: &Cell) -> bool {
+        let changes = self.serial.iter().flat_map(|run| &run.state.changes);
+        changes
+            .filter(|change| change.count < 0 && table::word(&change.table.name) == table)
+            .flat_map(|change| change.table.columns.iter().zip(&change.row))
+            .any(|(column, value)| {
+                column.name == cell.column && value.as_deref().unwrap_or("NULL") == cell.value
+            })
+    }
+
     /// Whether a write that was turned down is so in a serial run too, where its operation goes on and
     /// succeeds. It then tells of no conflict.
     pub(super) fn is_routine_refusal(&self, write: StepIndex) -> bool {

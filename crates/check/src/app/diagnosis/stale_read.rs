@@ -416,6 +416,8 @@ fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {
             && writer.target == missed.target
             && writer.clauses.assignments.len() > 1
             && writer.clauses.assigns(&cell.column.to_lowercase())
+            // Otherwise, the read has computed it.
+            && writer.target.as_ref().is_some_and(|table| stale.run.is_seed_value(table, cell))
     };
     let advice = Advice::LockRow(RowLock {
         read: locked,
