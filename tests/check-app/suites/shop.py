@@ -71,6 +71,11 @@ def seed_without_triggers():
     sql("ALTER TABLE products ENABLE TRIGGER ALL")
 
 
+def seed_under_table_lock():
+    """As the output of mysqldump does."""
+    sql("LOCK TABLES products WRITE", "INSERT INTO products VALUES (1, 7, 0)", "UNLOCK TABLES")
+
+
 def seed_many():
     digits = " UNION ".join(f"SELECT {digit}" for digit in range(60))
     sql(f"INSERT INTO orders (product) WITH d AS ({digits}) SELECT 1 FROM d a, d b, d c")

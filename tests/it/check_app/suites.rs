@@ -4,11 +4,14 @@ use locklab_embedded::{mysql, postgres};
 
 use crate::support::temp_project::TempProject;
 
+fn project() -> TempProject {
+    TempProject::new(&[("shop.py", include_str!("../../check-app/suites/shop.py"))])
+}
+
 /// `setup` and `suite` are steps of `shop.py`.
 async fn record(flags: &str, setup: &str, suite: &str) -> (i32, String) {
-    let project = TempProject::new(&[("shop.py", include_str!("../../check-app/suites/shop.py"))]);
     let commands = format!("--setup 'python shop.py {setup}' --serve 'python shop.py serve'");
-    project
+    project()
         .check(&format!(
             "--record --details --time none --budget 2 {flags} {commands} -- python shop.py {suite}"
         ))
@@ -40,6 +43,22 @@ async fn a_suite_may_truncate() {
 async fn a_suite_may_truncate_with_dynamic_sql() {
     let suite = "/like /truncate_dynamically seed /buy truncate_dynamically";
     assert_races(&record("--db mysql", "migrate seed", suite).await, &["/like", "/buy"]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suite_may_seed_under_a_table_lock() {
+    let suite = "/like truncate seed_under_table_lock /buy truncate /seed_under_table_lock";
+    assert_races(&record("--db mysql", "migrate seed", suite).await, &["/like", "/buy"]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn exhaustive_prepare_may_bypass_the_undo_log() {
+    let commands = "--setup 'python shop.py migrate' \
+        --prepare 'python shop.py truncate seed_under_table_lock' -- python shop.py like";
+    let (code, output) = project().check(&format!("--db mysql --budget 2 {commands}")).await;
+    assert!(code == 1 && output.contains("`prepare` writes what triggers"), "{output}");
 }
 
 async fn migrates(flags: &str) {

@@ -19,6 +19,7 @@ use crate::{
             statement::parsed::{PLAIN_SETS, is_redis_read, is_redis_update},
         },
         project::{ignored_data::Ignored, operation_pair::OperationPair, settings::Project},
+        proxy::direct_access::Bypass,
         run::{
             actors::{Actors, Conditions, OperationState, Performed},
             calibration::Calibration,
@@ -193,10 +194,16 @@ impl<'a> Runner<'a> {
                 identity.token.clone_from(&identities[&Role::A].token);
                 self.testbed.gate().copy_cookies(Slot::A, Slot::B);
             } else if let Some(script) = &operation.prepare {
+                self.testbed.take_bypass();
                 self.testbed.gate().set_preparing(slot, true);
                 let process = self.testbed.commands.spawn_shell(script, &identity)?;
                 identity.token = Some(self.await_token(&process, slot).await?);
                 self.testbed.gate().set_preparing(slot, false);
+                // Its statements are no steps of the run.
+                if self.testbed.has_undo_log && self.testbed.take_bypass() == Bypass::Certain {
+                    let reason = "`prepare` writes what triggers cannot log";
+                    return self.testbed.context.require_copy(reason);
+                }
             }
             identities.insert(role, identity);
         }

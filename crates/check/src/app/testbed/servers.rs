@@ -305,20 +305,6 @@ impl<'a> Testbed<'a> {
         {
             return self.context.require_copy("the setup created no table");
         }
-        // The statements of `prepare` are no steps, so its call of such a routine would go unnoticed.
-        let has_prepare = project.recording.is_none()
-            && project.operations().iter().any(|operation| operation.prepare.is_some());
-        let has_unlogged_routine = self
-            .gate()
-            .borrow()
-            .catalog
-            .as_ref()
-            .is_some_and(|catalog| !catalog.unlogged.is_empty());
-        if self.has_undo_log && has_prepare && has_unlogged_routine {
-            return self.context.require_copy(
-                "`prepare` may call a stored routine that writes what triggers cannot log",
-            );
-        }
         for store in &mut self.stores {
             match store.track(self.has_undo_log).await {
                 Err(Inconclusive(reason)) if self.has_undo_log => {
@@ -461,7 +447,7 @@ impl<'a> Testbed<'a> {
         Ok(())
     }
 
-    pub(super) fn take_bypass(&self) -> Bypass {
+    pub(crate) fn take_bypass(&self) -> Bypass {
         self.gate().update_direct(|direct| mem::take(&mut direct.bypass))
     }
 

@@ -173,8 +173,10 @@ const CASCADE_MARK: i32 = -1;
 /// In the log, marks an update that may not have happened. Its `delta` is the table's number.
 const DOUBT_MARK: i32 = -2;
 
-/// The error `ER_BAD_FIELD_ERROR`.
-const UNKNOWN_COLUMN: u16 = 1054;
+/// The errors of the log's triggers that must not fail the user's statement. A migration may have
+/// dropped or renamed a column (1054), and `LOCK TABLES` may put the log out of reach (1100, 1442).
+/// After either, Locklab does not rely on the log.
+const TOLERATED_ERRORS: &str = "1054, 1100, 1442";
 
 const NUMBER_TYPES: [&str; 9] =
     ["tinyint", "smallint", "mediumint", "int", "bigint", "decimal", "float", "double", "year"];
@@ -509,11 +511,10 @@ fn log_triggers(
         ("update", log("OLD", -1) + &log("NEW", 1) + &mark(&changed) + &doubt),
         ("delete", log("OLD", -1) + &mark("TRUE")),
     ];
-    // A migration may drop or rename a column, and must still be able to write its table.
     bodies.map(|(event, body)| {
         format!(
             "CREATE TRIGGER {database}`.locklab_undo_{event}_{index} AFTER {event} ON {} \
-             FOR EACH ROW BEGIN DECLARE CONTINUE HANDLER FOR {UNKNOWN_COLUMN} BEGIN END; {body} END",
+             FOR EACH ROW BEGIN DECLARE CONTINUE HANDLER FOR {TOLERATED_ERRORS} BEGIN END; {body} END",
             table.quoted
         )
     })
