@@ -6,6 +6,7 @@ with a slash before its name it runs as a request, and otherwise directly.
 
 import os
 import sys
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from itertools import cycle
 from threading import Timer
@@ -94,6 +95,30 @@ def truncate_dynamically():
         "PREPARE cleanup FROM @sql",
         "EXECUTE cleanup",
     )
+
+
+def empty_every_table():
+    """As Respawn does, in every schema. It keeps the sequences, so the seed names its id."""
+    tables = sql(
+        "SELECT table_schema, table_name FROM information_schema.tables"
+        " WHERE table_type = 'BASE TABLE' AND table_schema NOT IN"
+        " ('pg_catalog', 'information_schema', 'mysql', 'sys', 'performance_schema')"
+        " ORDER BY table_name DESC"
+    )
+    sql(*(f"DELETE FROM {schema}.{table}" for schema, table in tables))
+    sql("INSERT INTO products VALUES (1, 7, 0)")
+
+
+def end_other_sessions():
+    if IS_MYSQL:
+        query = f"SELECT id FROM information_schema.processlist WHERE db = '{NAME}'"
+        for [session] in sql(query, database=None):
+            # It may have just ended.
+            with suppress(Exception):
+                sql(f"KILL {session}", database=None)
+    else:
+        query = f"SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = '{NAME}'"
+        sql(query, database=None)
 
 
 def create_routines():

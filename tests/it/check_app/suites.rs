@@ -61,6 +61,17 @@ async fn exhaustive_prepare_may_bypass_the_undo_log() {
     assert!(code == 1 && output.contains("`prepare` writes what triggers"), "{output}");
 }
 
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suite_may_empty_every_schema_and_end_every_session() {
+    for flags in ["--db postgres", "--db mysql"] {
+        let suite = "/like /empty_every_table end_other_sessions /buy empty_every_table";
+        let result = record(flags, "migrate seed", suite).await;
+        assert_races(&result, &["/like", "/buy"]);
+        assert!(result.1.contains("POST /empty_every_table: it resets"), "{}", result.1);
+    }
+}
+
 async fn migrates(flags: &str) {
     let suite =
         "migrate seed /like /rename_column /star recreate_database /migrate seed /buy drop_tables";

@@ -58,6 +58,8 @@ const LARGE_WRITE: usize = 1 << 20;
 const FAILED_ROUTES_MAX: usize = 3;
 const OVERLAP: &str =
     "it idled for 2 s, so later requests ran beside it, and its writes may have overlapped theirs";
+const RESET: &str =
+    "it resets the database, as a test suite does. To check it, make it a named operation";
 const OVERDUE: &str = "its response did not end in time. If it is only slow, raise --patience";
 
 struct Recorder<'r, 'a> {
@@ -342,6 +344,9 @@ impl Recorder<'_, '_> {
         steps: &[Step],
         has_job: bool,
     ) -> Fallible<Result<Vec<Change>, String>> {
+        if self.testbed.probe_logs().await {
+            return Ok(Err(RESET.to_owned()));
+        }
         let bypass = self.testbed.gate().borrow().direct.bypass;
         if bypass > Bypass::None && self.testbed.was_migrated().await? {
             return Ok(Err(
@@ -349,7 +354,7 @@ impl Recorder<'_, '_> {
             ));
         }
         if self.settings.only.is_empty() && fixtures::is_reset(steps) {
-            return Ok(Err("it resets the database, as a test suite does. To check it, make it a named operation".to_owned()));
+            return Ok(Err(RESET.to_owned()));
         }
         if bypass == Bypass::Certain {
             let step = steps.iter().find(|step| step.statement.defeats_undo_log);

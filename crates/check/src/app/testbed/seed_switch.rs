@@ -57,6 +57,7 @@ impl Testbed<'_> {
     /// Makes the present state the seed, during a recording.
     pub(crate) async fn advance(&mut self, reads_files: bool) -> Fallible<()> {
         self.checkpoints.present.rows.resize_with(self.stores.len(), RowDelta::default);
+        self.probe_logs().await;
         let bypass = self.take_bypass();
         if bypass > Bypass::None {
             self.follow_bypass(bypass).await.map_err(|Inconclusive(reason)| Inconclusive(format!("cannot follow a migration or a TRUNCATE: {reason}. Check that the client and the application end their transactions")))?;
@@ -76,6 +77,16 @@ impl Testbed<'_> {
             present.files = self.context.files.borrow_mut().snapshot()?;
         }
         Ok(())
+    }
+
+    /// Marks the undo logs for repair if a program has damaged one, or has ended Locklab's session,
+    /// by whichever statement. Returns whether a log was emptied.
+    pub(crate) async fn probe_logs(&mut self) -> bool {
+        let probes = join_all(self.stores.iter_mut().map(Store::was_log_emptied)).await;
+        if !probes.iter().all(|probe| matches!(probe, Ok(false))) {
+            self.gate().update_direct(|direct| direct.bypass = direct.bypass.max(Bypass::Schema));
+        }
+        probes.iter().any(|probe| matches!(probe, Ok(true)))
     }
 
     /// Notes how far the sequences have come, before a client sets them back.

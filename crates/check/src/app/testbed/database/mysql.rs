@@ -186,6 +186,8 @@ const BINARY_TYPES: [&str; 9] =
 /// One connection covers every database of the check.
 pub(super) struct Mysql {
     connection: Connection,
+    /// Without a database, because a client may have dropped that.
+    server_url: String,
     /// The main database. The log is in another one, whose name is this with `_undo`.
     name: String,
     is_external: bool,
@@ -193,11 +195,20 @@ pub(super) struct Mysql {
 }
 
 pub(super) async fn open(login: &Login, address: SocketAddr) -> Fallible<Mysql> {
-    let url = login.url("mysql", address, &login.database);
-    let mut connection = Connection::open(&url, Dialect::Mysql).await?;
+    let connection = connect(&login.url("mysql", address, &login.database)).await?;
+    Ok(Mysql {
+        connection,
+        server_url: login.url("mysql", address, ""),
+        name: login.database.clone(),
+        is_external: login.is_external,
+        schema: Schema::default(),
+    })
+}
+
+async fn connect(url: &str) -> Fallible<Connection> {
+    let mut connection = Connection::open(url, Dialect::Mysql).await?;
     connection.query(SESSION).await?;
-    let name = login.database.clone();
-    Ok(Mysql { connection, name, is_external: login.is_external, schema: Schema::default() })
+    Ok(connection)
 }
 
 #[async_trait(?Send)]
@@ -245,6 +256,9 @@ impl Database for Mysql {
     fn release(&mut self) {}
 
     async fn reconnect(&mut self) -> Fallible<()> {
+        if self.connection.query("DO 0").await.is_err() {
+            self.connection = connect(&self.server_url).await?;
+        }
         let enter = format!("USE {}", self.name);
         if self.connection.query(&enter).await.is_err() {
             self.connection.query(&format!("CREATE DATABASE {}; {enter}", self.name)).await?;
@@ -452,6 +466,8 @@ async fn track(connection: &mut Connection, main: &str, tables: &[Arc<Table>]) -
     let create = format!(
         "CREATE DATABASE {undo} CHARACTER SET ascii COLLATE ascii_bin; \
          CREATE TABLE {undo}.changes (id char(36) PRIMARY KEY, relation int, delta int, image longtext); \
+         CREATE TABLE {undo}.changes_canary (id int PRIMARY KEY); \
+         INSERT INTO {undo}.changes_canary VALUES (1); \
          CREATE TABLE {undo}.seed (relation int, image longtext, KEY (relation))"
     );
     connection.query(&create).await?;

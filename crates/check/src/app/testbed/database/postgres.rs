@@ -191,6 +191,7 @@ const QUERIES: Queries = Queries {
 const CREATE_LOG: &str = "
 CREATE SCHEMA locklab_undo;
 CREATE UNLOGGED TABLE locklab_undo.changes (relation int, delta int, image text);
+CREATE UNLOGGED TABLE locklab_undo.changes_canary AS SELECT 1 AS id;
 CREATE FUNCTION locklab_undo.record_change() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
 SET DateStyle FROM CURRENT SET IntervalStyle FROM CURRENT SET TimeZone FROM CURRENT
 SET bytea_output FROM CURRENT SET extra_float_digits FROM CURRENT AS $$

@@ -80,10 +80,16 @@ impl Store {
     /// Whether a migration has changed a table, or damaged the undo log.
     pub(crate) async fn was_migrated(&mut self) -> Fallible<bool> {
         self.database.reconnect().await?;
-        let probe = format!("SELECT 1 FROM {} LIMIT 0", self.database.log());
         Ok(self.has_changed_schema().await?
-            || self.execute(&probe).await.is_err()
+            || self.was_log_emptied().await.unwrap_or(true)
             || self.list_tables().await? != self.tables)
+    }
+
+    /// A suite that empties every table that it finds also empties the undo log, and the table with
+    /// one row beside it. Fails if the log or the connection is gone.
+    pub(crate) async fn was_log_emptied(&mut self) -> Fallible<bool> {
+        let probe = format!("SELECT 1 FROM {}_canary", self.database.log());
+        Ok(self.database.connection().query(&probe).await?.is_empty())
     }
 
     /// Gives the present tables a new undo log, and makes their rows the seed.
