@@ -50,7 +50,7 @@ jobs:
       matrix:
         stage:
           [test-slow, test-variants, test-check-app, test-cases, test-nemesis,
-           test-current, test-packages, fuzz, compose-check, lint-features]
+           test-current, compose-check, lint-features]
     runs-on: ubuntu-24.04
     # The stage's 40 minutes, and the build before it.
     timeout-minutes: 60
@@ -70,7 +70,7 @@ jobs:
       matrix:
         stage:
           [test-check, test-client-cases, test-kind-cases, test-other-cases, test-current-cases,
-           bench-real-bugs, bare-machine]
+           test-packages, fuzz, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: *debian
