@@ -181,7 +181,6 @@ test-checkers: test-check test-check-app
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
 EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-other-cases
 test test-slow test-required $(EXHAUSTIVE): export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
-test-slow: export TEST_DEADLINE ?= 60m
 
 # Also makes target/debug/locklab. `cargo build` would compile the dependencies again, with fewer features.
 test-build: install-build

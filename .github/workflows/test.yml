@@ -52,8 +52,8 @@ jobs:
           [test-slow, test-variants, test-check-app, test-cases, test-nemesis,
            test-current, compose-check, lint-features]
     runs-on: ubuntu-24.04
-    # The longest deadline of a stage, and the build before it.
-    timeout-minutes: 80
+    # The stage's 40 minutes, and the build before it.
+    timeout-minutes: 60
     container: *debian
     steps: &stage
       - *checkout
