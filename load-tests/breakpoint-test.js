@@ -11,6 +11,7 @@ import { LOCK, busyNotes, countRate, elapsed, makeArrival, makeShop, vusFor } fr
 import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, statistic, thresholdsOf } from './lib/facts.js';
+import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
 import { isLockBound, summaryOfOne } from './lib/summary.js';
@@ -60,6 +61,7 @@ export const options = {
     slow_purchases: breaks(`count<=${SLOW_MAX}`),
   },
 };
+registerOptions(options);
 
 export function setup() {
   return SHOP.open();

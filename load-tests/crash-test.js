@@ -11,6 +11,7 @@ import {
 import { milliseconds, text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { factsOf, statistic } from './lib/facts.js';
+import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, ledgerThresholds, openLoadThresholds, reportOnly, series,
 } from './lib/metrics.js';
@@ -69,6 +70,7 @@ export const options = {
     [series('purchases', { ...BUYERS.tags, outcome: 'sold' })]: ['count>0'],
   }),
 };
+registerOptions(options);
 
 export function setup() {
   requireStrategy(LOCK);

@@ -9,6 +9,7 @@ import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { milliseconds, oneOf, text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
+import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, ledgerThresholds, reportOnly,
 } from './lib/metrics.js';
@@ -64,6 +65,7 @@ export const options = {
     units_sold: [`count==${2 * PAIRS}`],
   }),
 };
+registerOptions(options);
 
 /** One of the two products of each pair. */
 function productsOf(product, name) {

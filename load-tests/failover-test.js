@@ -12,6 +12,7 @@ import { isKept, isProductLost, makeOrder, purchase, readLedgers, reset } from '
 import { seconds, serverDuration, text, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
+import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, countVu, everyVu, ledgerThresholds, reportOnly,
 } from './lib/metrics.js';
@@ -59,6 +60,7 @@ export const options = {
     outages_survived: ['count>0'],
   }),
 };
+registerOptions(options);
 
 export function setup() {
   requireStrategy(LOCK);

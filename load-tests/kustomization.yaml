@@ -38,11 +38,13 @@ configMapGenerator:
       - lib/herd.js
       - lib/html.js
       - lib/junit.js
+      - lib/load-flags.js
       - lib/metrics.js
       - lib/paths.js
       - lib/placeholders.js
       - lib/policies.js
       - lib/products.js
+      - lib/race-load.js
       - lib/response-bodies.js
       - lib/run.js
       - lib/sale-rule.js

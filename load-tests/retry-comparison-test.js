@@ -16,6 +16,7 @@ import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
 import { LEAST_RATE, herdOf, inTurn, joinHerd } from './lib/herd.js';
+import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, ledgerThresholds, openLoadThresholds, reportOnly, series,
 } from './lib/metrics.js';
@@ -66,6 +67,7 @@ export const options = {
     })),
   ),
 };
+registerOptions(options);
 
 export function setup() {
   requireStrategy(LOCK);

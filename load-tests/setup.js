@@ -2,6 +2,7 @@
 
 import { reset } from './lib/client.js';
 import { PRODUCT, text, wholeNumber } from './lib/config.js';
+import { registerOptions } from './lib/load-flags.js';
 import { reportOnly } from './lib/metrics.js';
 import { commonNames } from './lib/products.js';
 import { ONCE, runOptions } from './lib/run.js';
@@ -16,6 +17,7 @@ export const options = {
   ...ONCE,
   thresholds: reportOnly(),
 };
+registerOptions(options);
 
 export function setup() {
   requireStrategy(LOCK);

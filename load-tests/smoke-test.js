@@ -6,6 +6,7 @@ import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { serverDuration, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
+import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countJudged, countLedger, countPurchase, reportOnly, series,
 } from './lib/metrics.js';
@@ -38,6 +39,7 @@ export const options = {
     },
   ),
 };
+registerOptions(options);
 
 export function setup() {
   return { strategies: requireStrategies(LOCKS), product: uniqueProduct() };

@@ -10,6 +10,7 @@ import { readAudit, readMetrics } from './lib/client.js';
 import { seconds, wholeNumber } from './lib/config.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
+import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly } from './lib/metrics.js';
 import { requireOneMachine } from './lib/products.js';
 import { runOptions } from './lib/run.js';
@@ -68,6 +69,7 @@ export const options = {
     server_open_fds_growth: [`value<${GROWTH_FDS}`],
   }),
 };
+registerOptions(options);
 
 export function setup() {
   requireOneMachine(); // another one would have nobody who watches

@@ -5,6 +5,7 @@ import { LOCK, countRate, elapsed, makeArrival, makeShop, vusFor } from './lib/a
 import { seconds, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
+import { registerOptions } from './lib/load-flags.js';
 import { allOf, openLoadThresholds, reportOnly, series } from './lib/metrics.js';
 import { runOptions } from './lib/run.js';
 import { summaryOfMany } from './lib/summary.js';
@@ -62,6 +63,7 @@ export const options = {
     })),
   ),
 };
+registerOptions(options);
 
 export function setup() {
   return SHOP.open();

@@ -9,6 +9,7 @@ import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
 import { LEAST_RATE, herdOf, inTurn, joinHerd } from './lib/herd.js';
+import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countJudged, countLedger, countPromise, countPurchase, openLoadThresholds, reportOnly,
   series,
@@ -62,6 +63,7 @@ export const options = {
     ...LOCKS.map((lock) => ({ [series('iterations', { lock })]: ['count>=0'] })),
   ),
 };
+registerOptions(options);
 
 export function setup() {
   const strategies = requireStrategies(LOCKS);

@@ -8,6 +8,7 @@ import { makeOrder, purchase, readLedgers, reset } from './lib/client.js';
 import { milliseconds, wholeNumber } from './lib/config.js';
 import * as column from './lib/columns.js';
 import { guarded } from './lib/errors.js';
+import { registerOptions } from './lib/load-flags.js';
 import {
   allOf, countLedger, countPurchase, ledgerThresholds, reportOnly, series,
 } from './lib/metrics.js';
@@ -69,6 +70,7 @@ export const options = {
     { iterations: [`count==${VUS * LOCKS.length}`], checks: ['rate==1'], http_req_failed: ['rate==0'] },
   ),
 };
+registerOptions(options);
 
 export function setup() {
   const product = uniqueProduct();

@@ -4,6 +4,7 @@
 import { readLedgers } from './lib/client.js';
 import { PRODUCT, text } from './lib/config.js';
 import { guarded } from './lib/errors.js';
+import { registerOptions } from './lib/load-flags.js';
 import { allOf, countLedger, ledgerThresholds, reportOnly } from './lib/metrics.js';
 import { commonNames } from './lib/products.js';
 import { ONCE, requireOwnOptions, runOptions } from './lib/run.js';
@@ -21,6 +22,7 @@ export const options = {
     checks: ['rate==1'],
   }),
 };
+registerOptions(options);
 
 export function setup() {
   requireOwnOptions();

@@ -15,6 +15,7 @@ import {
 } from './lib/endpoint.js';
 import { abort, guarded } from './lib/errors.js';
 import { statistic } from './lib/facts.js';
+import { registerOptions } from './lib/load-flags.js';
 import { allOf, countVu, everyVu, series } from './lib/metrics.js';
 import { USERS } from './lib/placeholders.js';
 import { bodiesOf, bodyLines, recordBody } from './lib/response-bodies.js';
@@ -71,6 +72,7 @@ export const options = {
     },
   ),
 };
+registerOptions(options);
 
 /** Why the race must not start, if its options or its requests would make the verdict wrong. */
 function optionProblem(sharing) {

@@ -95,9 +95,9 @@ export function reset(products, stock, lock) {
   http.batch(bodies.map((body) => ['POST', `${BASE_URL}/reset`, body, how])).forEach(required);
 }
 
-/** Opens this VU's connection, so that its purchase does not wait for a TCP handshake. */
-export function connect() {
-  markUsed(http.get(`${BASE_URL}/livez`, params('livez')));
+/** Opens this VU's connections, so that its purchases do not wait for a TCP handshake. */
+export function connect(connections = 1) {
+  http.batch(Array(connections).fill(['GET', `${BASE_URL}/livez`, null, params('livez')])).forEach(markUsed);
 }
 
 function markUsed(response) {
@@ -134,7 +134,21 @@ export function patience({ waitMs, baseMs, capMs }) {
 export function purchase(order, product, key) {
   // In the first purchase of this VU, because only then is the run's id known.
   order.params = order.params || params('purchase', order.tags);
-  const response = send(order, product, key ? named(order.params, key) : order.params);
+  return receiptOf(send(order, product, key ? named(order.params, key) : order.params), key);
+}
+
+/** Makes so many purchases at once, each on a connection of its own. */
+export function purchaseConcurrently(order, product, count) {
+  if (count === 1) return [purchase(order, product)];
+  const request = ['POST', `${BASE_URL}/purchase`, bodyOf(order, product), params('purchase', order.tags)];
+  return http.batch(Array(count).fill(request)).map((response) => receiptOf(response));
+}
+
+function bodyOf(order, product) {
+  return order.body.replace(/\{product\}/g, product);
+}
+
+function receiptOf(response, key) {
   const receipt = response.status === 200 ? decided(response) : refusal(response);
   if (key && receipt.outcome === 'sold') receipt.order_id = response.json('order_id');
   if (key && isUnknownProduct(response)) {
@@ -184,7 +198,7 @@ function send(order, product, how) {
   // k6 ignores the idle timeout, and a POST fails with EOF if the server closes the connection just
   // then. A GET is retried on a new connection, so one goes first.
   if (Date.now() - lastUsedAt > idleMaxMs) connect();
-  return markUsed(http.post(`${BASE_URL}/purchase`, order.body.replace(/\{product\}/g, product), how));
+  return markUsed(http.post(`${BASE_URL}/purchase`, bodyOf(order, product), how));
 }
 
 function problemOf(response) {

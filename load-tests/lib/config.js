@@ -1,6 +1,6 @@
 // What the person asked for, from `-e NAME=value` or the environment. A value that makes no sense
 // stops the run here, before any request is sent: a typo must not become a different experiment.
-// The names avoid k6's own (K6_VUS, K6_DURATION, …): those throw `scenarios` away.
+// The names avoid k6's own (K6_VUS, K6_DURATION, …): load-flags.js reads those.
 
 /** An address, without the user and password that it may have. */
 export function withoutPassword(url) {
@@ -30,6 +30,15 @@ function read(name) {
 /** For PRODUCT and START_AT, which this file parses for every script: the module that acts on one says so. */
 export function markUsed(name) {
   used.add(name);
+}
+
+/** For variables that k6's own flags override. */
+export function markUnused(...names) {
+  names.forEach((name) => used.delete(name));
+}
+
+export function isUsed(name) {
+  return used.has(name);
 }
 
 /** A line about the variables that are set but have no effect, if any. Not an error: shells share them. */

@@ -50,6 +50,11 @@ export function countVu() {
   vusDone.add(1 / exec.instance.vusInitialized);
 }
 
+/** For a load in which no particular VU has to buy. */
+export function countAllVus() {
+  vusDone.add(1);
+}
+
 /**
  * Each VU has done what it was to do. k6 tells scripts how many VUs this machine has only when these run,
  * which is too late for a threshold: so the VUs add up to 1, give or take less than one of them.

@@ -6,17 +6,12 @@ import exec from 'k6/execution';
 import { readLedgers, readStocks, reset } from './client.js';
 import { PRODUCT, START_AT, markUsed, wholeNumber } from './config.js';
 import { countLedger, ledgerThresholds } from './metrics.js';
+import { isShare } from './run.js';
 
 markUsed('PRODUCT');
 
 function madeUp() {
   return `k6-${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 10)}`;
-}
-
-/** Whether k6 leaves a part of the load to other machines. */
-function isShare() {
-  const { executionSegment: segment } = exec.test.options;
-  return Boolean(segment) && segment !== '0:1';
 }
 
 /** Ends the run if others were to have a part in it. */

@@ -5,6 +5,7 @@ import { SharedArray } from 'k6/data';
 import exec from 'k6/execution';
 
 import { GRAFANA_URL, RUN_ID, RUN_ID_PATTERN, RUN_ID_VALID, START_AT, ignoredNotes } from './config.js';
+import { flagProblem, ignoredFlagNotes } from './load-flags.js';
 
 // Init code runs once per VU, but fills a SharedArray once per run: all VUs see the same id.
 const [run] = new SharedArray('run', () => {
@@ -38,21 +39,24 @@ export function runOptions(products) {
   };
 }
 
+/** Whether k6 leaves a part of the load to other machines. */
+export function isShare() {
+  const { executionSegment: segment } = exec.test.options;
+  return Boolean(segment) && segment !== '0:1';
+}
+
 /** For scripts that are not a load: one VU, and one iteration. */
 export const ONCE = { scenarios: { once: { executor: 'per-vu-iterations', vus: 1, iterations: 1 } } };
 
 /**
- * Ends the run if k6 was told of other scenarios or thresholds than the script has: it would be another
+ * Ends the run if k6 was told of other scenarios or thresholds than the script can run: it would be another
  * experiment, whose summary would not be true. Warns of ignored variables before a long run is wasted.
  */
 export function requireOwnOptions() {
-  if (!hasWarned) ignoredNotes().forEach((note) => console.warn(note));
+  if (!hasWarned) [...ignoredNotes(), ...ignoredFlagNotes()].forEach((note) => console.warn(note));
   hasWarned = true;
-  const { scenarios, thresholds } = exec.test.options;
-  if (scenarios.default) { // so k6 calls the one that it makes of its own flags
-    exec.test.abort('--vus, --iterations, --duration, --stage and variables such as K6_DURATION ' +
-      'replace the scenarios of this script. Use -e with VUS, RATE or DURATION instead');
-  }
+  if (flagProblem()) exec.test.abort(flagProblem());
+  const { thresholds } = exec.test.options;
   if (!thresholds.purchases || thresholds.purchases.length === 0) {
     exec.test.abort('K6_THRESHOLDS replaces the thresholds of this script: unset it');
   }

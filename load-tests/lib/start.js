@@ -27,8 +27,8 @@ export function startFor(vus) {
   return startIn(1000 + 5 * vus);
 }
 
-export function waitFor(startAt) {
-  connect();
+export function waitFor(startAt, connections = 1) {
+  connect(connections);
   sleep(Math.max(0, startAt - Date.now()) / 1000);
   countStart(Date.now() - startAt);
 }

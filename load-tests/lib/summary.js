@@ -5,6 +5,7 @@ import { LINK_URL, SHOWN_URL, ignoredNotes, text } from './config.js';
 import { ENOUGH, factsOf, lockWaitShare, statistic, thresholdsOf } from './facts.js';
 import { htmlOf } from './html.js';
 import { junitOf } from './junit.js';
+import { flagLoad, flagProblem, ignoredFlagNotes } from './load-flags.js';
 import { productPath } from './paths.js';
 import { TREND_STATS, grafanaLink, runId } from './run.js';
 import { counted, ms, textOf } from './text.js';
@@ -30,7 +31,9 @@ export function summary(data, {
   const thresholds = judged.length > 0 ? judged : null;
   const crossed = thresholds && thresholds.filter(({ ok }) => !ok)
     .map(({ metric, threshold, value }) => ({ metric, threshold, value }));
-  const verdict = verdictOf(data, { crossed, measured, lock, abortCause, passed, failed, inconclusive });
+  const verdict = verdictOf(data, {
+    crossed, measured, lock, abortCause: flagProblem() || abortCause, passed, failed, inconclusive,
+  });
   const best = winner && verdict.startsWith('PASS') ? winner() : null;
   const report = {
     verdict,
@@ -50,7 +53,9 @@ export function summary(data, {
     report,
     headlines: [verdict, ...(best ? [best.text] : [])],
     table: measured ? whole : null,
-    notes: [...notes, ...droppedNotes(data.metrics), ...missingStats(data.options), ...ignoredNotes()],
+    notes: [
+      ...notes, ...droppedNotes(data.metrics), ...missingStats(data.options), ...ignoredNotes(), ...ignoredFlagNotes(),
+    ],
   };
   const outputs = { stdout: `\n${textOf(shown)}` };
   if (SUMMARY_JSON) outputs[SUMMARY_JSON] = `${JSON.stringify(report, null, 2)}\n`;
@@ -73,6 +78,7 @@ export function isLockBound(metrics) {
 /** Why k6 ran out of VUs. */
 function droppedNotes(metrics) {
   if (statistic(metrics, 'dropped_iterations', {}, 'count') === 0) return [];
+  if (flagLoad()) return ['The time ran out before all --iterations were done. Raise --duration.'];
   const dropped = 'k6 dropped iterations because all VUs were busy.';
   const share = lockWaitShare(metrics);
   if (share === null) return [dropped];

@@ -3,6 +3,8 @@
 import exec from 'k6/execution';
 
 import { factsOf, statistic } from './facts.js';
+import { flagLoad, secondsOf } from './load-flags.js';
+import { isShare } from './run.js';
 import { NOTHING_JUDGED, NOTHING_MEASURED, cellOf, counted, ms } from './text.js';
 
 const REASONS_MAX = 3;
@@ -85,13 +87,6 @@ export function salesOf(metrics) {
   return `${counted(decided, 'purchase')} on this machine; verdict.js checks for overselling`;
 }
 
-/** Parses a duration as k6 normalizes it, such as `1m30.5s`. */
-function secondsOf(duration) {
-  const units = { h: 3600, m: 60, s: 1, ms: 0.001 };
-  const parts = [...String(duration).matchAll(/([\d.]+)(ms|h|m|s)/g)];
-  return parts.reduce((sum, [, number, unit]) => sum + number * units[unit], 0);
-}
-
 /** The scheduled length of the load; 0 for scenarios that count iterations. */
 function plannedSeconds() {
   const ends = Object.values(exec.test.options.scenarios).map(({ startTime, duration, stages }) => {
@@ -119,6 +114,10 @@ export function verdictOf({ metrics, state }, { crossed, measured, lock, abortCa
   const [ranS, plannedS] = [state.testRunDurationMs / 1000, plannedSeconds()];
   if (ranS < plannedS - EARLY_END_S) {
     return `INCOMPLETE: stopped after ${ranS.toFixed(1)} s of ${plannedS} s, with no threshold crossed`;
+  }
+  const planned = flagLoad()?.iterations;
+  if (!isShare() && count('iterations') < planned) {
+    return `INCOMPLETE: stopped after ${count('purchases')} of ${planned} purchases, with no threshold crossed`;
   }
   const untested = lock === 'none' && count('audits_read') > 0 ? `; ${NO_OVERLAP}` : '';
   return `PASS: ${passed ? passed() : salesOf(metrics)}${untested}`;

@@ -9,6 +9,7 @@ mod demo;
 mod distributed;
 mod failover;
 mod k6_invocation;
+mod load_flags;
 mod negative_controls;
 mod purchase_gate;
 mod small_shop;

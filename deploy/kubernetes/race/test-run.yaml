@@ -87,11 +87,13 @@ spec:
                   - {key: herd.js, path: lib/herd.js}
                   - {key: html.js, path: lib/html.js}
                   - {key: junit.js, path: lib/junit.js}
+                  - {key: load-flags.js, path: lib/load-flags.js}
                   - {key: metrics.js, path: lib/metrics.js}
                   - {key: paths.js, path: lib/paths.js}
                   - {key: placeholders.js, path: lib/placeholders.js}
                   - {key: policies.js, path: lib/policies.js}
                   - {key: products.js, path: lib/products.js}
+                  - {key: race-load.js, path: lib/race-load.js}
                   - {key: response-bodies.js, path: lib/response-bodies.js}
                   - {key: run.js, path: lib/run.js}
                   - {key: sale-rule.js, path: lib/sale-rule.js}

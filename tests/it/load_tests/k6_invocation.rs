@@ -54,9 +54,9 @@ async fn overriding_the_scenario_is_rejected() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
     for (script, option, words) in [
-        ("oversell-test.js", "--iterations=5", "Use -e with VUS, RATE or DURATION"),
-        ("crash-test.js", "K6_DURATION=1s", "Use -e with VUS, RATE or DURATION"),
-        ("smoke-test.js", "K6_STAGES=1s:5", "Use -e with VUS, RATE or DURATION"),
+        ("oversell-test.js", "--iterations=1", "ABORTED: a race needs at least 2 clients"),
+        ("deadlock-test.js", "K6_DURATION=1s", "Set its load with -e PAIRS=…\n"),
+        ("smoke-test.js", "K6_STAGES=1s:5", "ABORTED: this script has its own scenarios"),
         ("soak-test.js", "K6_THRESHOLDS=iterations:count>1", "K6_THRESHOLDS replaces"),
     ] {
         k6(&server.url, script, &[option]).await.assert_exit_code(ABORTED).assert_output(words);

@@ -1,0 +1,77 @@
+// k6's own flags for the load: --vus, --iterations, --duration and --stage, or their K6_* variables.
+// k6 applies them after the init code, so only `registerOptions` may be called there.
+
+import exec from 'k6/execution';
+
+import { isUsed } from './config.js';
+import { counted } from './text.js';
+
+const LOAD_VARIABLES = ['VUS', 'RATE', 'MAX_RATE', 'SPIKE_RATE', 'PAIRS', 'CRASHES', 'DURATION'];
+
+let script;
+
+/**
+ * k6 shows --vus only in the script's own `options`, which it updates in place. `followsScenario`:
+ * the script runs the scenario that k6 builds from its flags. `followsVus`: also --vus on its own.
+ */
+export function registerOptions(options, { followsScenario = false, followsVus = false } = {}) {
+  script = { options, followsScenario, followsVus };
+}
+
+/** Parses a duration as k6 normalizes it, such as `1m30.5s`. */
+export function secondsOf(duration) {
+  const units = { h: 3600, m: 60, s: 1, ms: 0.001 };
+  const parts = [...String(duration).matchAll(/([\d.]+)(ms|h|m|s)/g)];
+  return parts.reduce((sum, [, number, unit]) => sum + number * units[unit], 0);
+}
+
+/** The value of --vus; undefined if it is not set. */
+export function flagVus() {
+  // The field is a Go value, which only JSON turns into a number.
+  return JSON.parse(JSON.stringify(script.options.vus ?? null)) ?? undefined;
+}
+
+/**
+ * The load with which the flags have replaced the script's scenarios, or null. `vus` is its peak.
+ * `iterations` and `durationS` are its limits, and a ramp reaches the peak after `peakS` seconds.
+ */
+export function flagLoad() {
+  const scenario = exec.test.options.scenarios.default;
+  if (!scenario) return null;
+  const { vus, iterations, duration, maxDuration, startVUs, stages } = scenario;
+  if (!stages) return { vus: vus ?? 1, iterations, durationS: secondsOf(duration ?? maxDuration) };
+  const ramp = { isRamp: true, vus: startVUs ?? 1, peakS: 0, durationS: 0 };
+  for (const stage of stages) {
+    ramp.durationS += secondsOf(stage.duration);
+    if (stage.target > ramp.vus) Object.assign(ramp, { vus: stage.target, peakS: ramp.durationS });
+  }
+  return ramp;
+}
+
+/** A load in words, such as `10 concurrent clients for 3 s`. */
+export function loadText({ isRamp, vus, iterations, durationS }) {
+  const clients = counted(vus, 'client', 'concurrent clients');
+  if (isRamp) return `a ramp of up to ${clients} over ${durationS} s`;
+  if (!iterations) return durationS ? `${clients} for ${durationS} s` : clients;
+  const purchases = `${counted(iterations, 'purchase')} by ${clients}`;
+  return durationS ? `up to ${purchases} within ${durationS} s` : purchases;
+}
+
+function variablesHint() {
+  const flags = LOAD_VARIABLES.filter(isUsed).map((name) => `-e ${name}=…`);
+  return flags.length > 0 ? `Set its load with ${flags.join(' ')}` : 'Its load is fixed';
+}
+
+/** Why the script cannot run with these flags, if it cannot. */
+export function flagProblem() {
+  return flagLoad() && !script.followsScenario &&
+    'this script has its own scenarios: remove --vus, --iterations, --duration, --stage and their ' +
+    `K6_* variables. ${variablesHint()}`;
+}
+
+/** A line about a --vus that has no effect, of which k6 says nothing. */
+export function ignoredFlagNotes() {
+  if (flagVus() === undefined || flagLoad() || script.followsVus) return [];
+  const unless = script.followsScenario ? ' without --duration or --iterations' : '';
+  return [`This script ignores --vus and K6_VUS${unless}. ${variablesHint()}`];
+}
