@@ -134,8 +134,8 @@ async fn read_history(
     client: Option<&Client>,
 ) -> Result<Response, Problem> {
     let store_strategy = fields.take(&STORE_STRATEGY)?;
-    let format = fields.take(&FORMAT)?;
-    let write = move |_, AuditInput { history, .. }| match format.unwrap_or(Format::Jsonl) {
+    let format = fields.take_or_default(&FORMAT)?;
+    let write = move |_, AuditInput { history, .. }| match format {
         Format::Jsonl => (JSON_LINES, lines(&history)),
         Format::Edn => (EDN, edn(&history)),
     };

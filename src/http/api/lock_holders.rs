@@ -231,7 +231,7 @@ async fn end_by_force(
     let (parts, body) = request.into_parts();
     let token = app.admin_token.as_deref();
     let mut fields = Fields::read_as_admin(token, &parts, body, EndParameters::ALL, given).await?;
-    let product = fields.take(&PRODUCT)?.unwrap_or_default();
+    let product = fields.take_or_default(&PRODUCT)?;
     let Some(OrderId(order_id)) = fields.take(&HOLDER)? else {
         let detail = "parameter \"order_id\" is missing. Send the ID of the order that holds the \
                       lock, as listed by GET /locks";

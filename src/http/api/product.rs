@@ -77,8 +77,8 @@ pub async fn reset(
     require_admin(app.admin_token.as_deref(), request.headers())?;
     let (parts, body) = request.into_parts();
     let mut fields = Fields::read(&parts, body, ResetParameters::ALL).await?;
-    let product = fields.take(&PRODUCT)?.unwrap_or_default();
-    let stock = fields.take(&STOCK)?.map_or(1, |stock| stock.0);
+    let product = fields.take_or_default(&PRODUCT)?;
+    let stock = fields.take_or_default(&STOCK)?.0;
     let strategy = fields.take(&STORE_STRATEGY)?;
     let keep = fields.take(&KEEP)?.map(|keep| keep.0);
     require_store(&app, strategy)?;

@@ -14,7 +14,7 @@ use axum::{
     response::{IntoResponse, Response},
 };
 use opentelemetry_http::HeaderExtractor;
-use tokio::{task::JoinHandle, time::Duration};
+use tokio::task::JoinHandle;
 use tokio_util::sync::DropGuard;
 use tracing::Instrument;
 use utoipa::{
@@ -238,7 +238,7 @@ struct PurchaseRequest {
 impl PurchaseRequest {
     fn read(app: &App, headers: &HeaderMap, fields: &mut Fields) -> Result<Self, Problem> {
         let understood = understood(fields);
-        let strategy = fields.take(&LOCK)?.unwrap_or_default();
+        let strategy = fields.take_or_default(&LOCK)?;
         // The only null that is not absent: `JSON.stringify` turns NaN into null, and a failed
         // calculation must not buy one unit.
         if fields.is_null(&QUANTITY) && !fields.has(&ITEMS) {
@@ -254,13 +254,13 @@ impl PurchaseRequest {
             run_id: header(headers, RUN_ID, RUN_ID_VALID)?,
             strategy,
             elsewhere: None,
-            delay: fields.take(&DELAY)?.map_or(Duration::from_millis(1), |delay| delay.0),
+            delay: fields.take_or_default(&DELAY)?.0,
             ttl: ttl(fields, app, strategy)?,
             extensions: extensions(fields, strategy)?,
             patience: retry_options(fields)?,
             faults: faults(fields, app, headers, strategy)?,
         };
-        let strict = fields.take(&STRICT)?.unwrap_or_default();
+        let strict = fields.take_or_default(&STRICT)?;
         Ok(Self { order, is_cart, strict, understood })
     }
 

@@ -35,7 +35,7 @@ impl RaceRequest {
     /// # Errors
     /// A parameter is not valid, or the lesson has no such parameter.
     pub fn read(fields: &mut Fields) -> Result<Self, Problem> {
-        let lesson = fields.take(&LESSON)?.unwrap_or(Lesson::NoLock);
+        let lesson = fields.take_or_default(&LESSON)?;
         let name: &str = lesson.into();
         let is_unsupported = |it: &&&AnyParameter| fields.has(it) && !lesson.takes(it.name);
         if let Some(unsupported) = RaceParameters::ALL.iter().find(is_unsupported) {

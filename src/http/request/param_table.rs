@@ -1,7 +1,7 @@
 //! The table of all API parameters. Both the parser and `/openapi.json` use it, so they always
 //! agree.
 
-use std::{marker::PhantomData, ops::Deref};
+use std::{ops::Deref, sync::OnceLock};
 
 use serde_json::Value;
 use utoipa::openapi::{
@@ -43,7 +43,8 @@ pub struct AnyParameter {
 
 pub struct Parameter<T> {
     pub any: AnyParameter,
-    value: PhantomData<fn() -> T>,
+    /// Parsed once, because a purchase takes a dozen defaults.
+    parsed_default: OnceLock<Option<T>>,
 }
 
 impl<T> Deref for Parameter<T> {
@@ -65,7 +66,11 @@ impl<T: Input> Parameter<T> {
             types: T::TYPES,
             schema: T::schema,
         };
-        Self { any, value: PhantomData }
+        Self { any, parsed_default: OnceLock::new() }
+    }
+
+    pub fn default_value(&self) -> Option<&T> {
+        self.parsed_default.get_or_init(|| T::parse(self.any.default?)).as_ref()
     }
 
     const fn repeatable(mut self, max: usize) -> Self {
@@ -80,34 +85,34 @@ impl<T: Input> Parameter<T> {
     }
 }
 
-pub const PRODUCT: Parameter<Product> =
+pub static PRODUCT: Parameter<Product> =
     Parameter::new("product", Some("default"), "The name of the product.").alias("product_id");
-pub const PRODUCT_FILTER: Parameter<Product> = Parameter::new(
+pub static PRODUCT_FILTER: Parameter<Product> = Parameter::new(
     "product",
     None,
     "Shows only this product's locks. By default, the response covers the products that were most \
      recently requested or reset on this instance.",
 );
-pub const PRODUCT_QUERY: Parameter<Product> = Parameter::new(
+pub static PRODUCT_QUERY: Parameter<Product> = Parameter::new(
     "product",
     None,
     "The name of the product. Use this parameter for a product named `.` or `..`, because a URL \
      path cannot contain those names.",
 );
-pub const HOLDER: Parameter<OrderId> = Parameter::new(
+pub static HOLDER: Parameter<OrderId> = Parameter::new(
     "order_id",
     None,
     "The ID of the order that holds the lease. `GET /locks` lists these IDs.",
 );
-pub const QUANTITY: Parameter<Quantity> =
+pub static QUANTITY: Parameter<Quantity> =
     Parameter::new("quantity", Some("1"), "The number of units to buy.");
-pub const LOCK: Parameter<StrategyId> = Parameter::new(
+pub static LOCK: Parameter<StrategyId> = Parameter::new(
     "lock",
     Some("safe"),
     "The locking strategy to use. `/strategies` describes all of them.",
 )
 .alias("lock_strategy");
-pub const STORE_STRATEGY: Parameter<StrategyId> = Parameter::new(
+pub static STORE_STRATEGY: Parameter<StrategyId> = Parameter::new(
     "lock",
     None,
     "The name of a strategy. The request then uses only the data store that holds that strategy's \
@@ -115,113 +120,113 @@ pub const STORE_STRATEGY: Parameter<StrategyId> = Parameter::new(
      recorded the product's sales.",
 )
 .alias("lock_strategy");
-pub const DELAY: Parameter<Delay> = Parameter::new(
+pub static DELAY: Parameter<Delay> = Parameter::new(
     "delay",
     Some("1ms"),
     "Minimum duration of the simulated work between reading and writing the stock. The timer \
      resolution is 1 ms. A number without a unit is in µs.",
 );
-pub const TTL: Parameter<Ttl> = Parameter::new(
+pub static TTL: Parameter<Ttl> = Parameter::new(
     "ttl",
     Some("5s"),
     "The lock's TTL. If a database session holds the lock, the TTL is a timeout instead. When the \
      database is unresponsive for that long, the holder treats the lock as lost. A number without \
      a unit is in ms.",
 );
-pub const EXTENSIONS: Parameter<Extensions> = Parameter::new(
+pub static EXTENSIONS: Parameter<Extensions> = Parameter::new(
     "extensions",
     Some("0"),
     "How many times a `redlock` lease may be extended. While the purchase runs, the lease is \
      extended each time a third of its TTL has passed.",
 );
-pub const RETRY: Parameter<RetryPolicy> = Parameter::new(
+pub static RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     Some("none"),
     "How to retry when another request holds the lock, or after a version conflict.",
 );
-pub const MAX_RETRIES: Parameter<Retries> =
+pub static MAX_RETRIES: Parameter<Retries> =
     Parameter::new("max_retries", Some("15"), "The maximum number of retries.");
-pub const WAIT: Parameter<Wait> = Parameter::new(
+pub static WAIT: Parameter<Wait> = Parameter::new(
     "wait",
     Some("10s"),
     "The timeout for acquiring the lock. The request makes one final attempt at the deadline. With \
      a row lock or `lock=queue`, the request blocks for at most this long. A number without a unit \
      is in ms.",
 );
-pub const BASE: Parameter<Wait> = Parameter::new(
+pub static BASE: Parameter<Wait> = Parameter::new(
     "base",
     Some("100ms"),
     "The initial backoff of the retry policy. A number without a unit is in ms.",
 );
-pub const CAP: Parameter<Wait> = Parameter::new(
+pub static CAP: Parameter<Wait> = Parameter::new(
     "cap",
     Some("2s"),
     "The maximum backoff between retries. A number without a unit is in ms.",
 );
-pub const FAULT: Parameter<Fault> = Parameter::new(
+pub static FAULT: Parameter<Fault> = Parameter::new(
     "fault",
     None,
     "A fault to inject at a step of the purchase, such as `pause:2s@before-write`. Repeat the \
      parameter to inject several faults.",
 )
 .repeatable(FAULTS_MAX);
-pub const ITEMS: Parameter<Item> = Parameter::new(
+pub static ITEMS: Parameter<Item> = Parameter::new(
     "items",
     None,
     "The items of a cart, which are sold all or nothing. Use this parameter instead of `product` \
      and `quantity`. In a query string, repeat it with one JSON object per item.",
 )
 .repeatable(ITEMS_MAX);
-pub const ORDER: Parameter<LockOrder> = Parameter::new(
+pub static ORDER: Parameter<LockOrder> = Parameter::new(
     "order",
     Some("sorted"),
     "The order in which a cart's products are locked. `sorted` sorts them by name, and `given` \
      keeps the order of the request.",
 );
-pub const STRICT: Parameter<bool> = Parameter::new(
+pub static STRICT: Parameter<bool> = Parameter::new(
     "strict",
     Some("false"),
     "If true, the HTTP status depends on the outcome. `sold_out` and `conflict` return 409. `busy` \
      returns 423. `fenced` and `lost` return 412.",
 );
-pub const FORMAT: Parameter<Format> = Parameter::new(
+pub static FORMAT: Parameter<Format> = Parameter::new(
     "format",
     Some("jsonl"),
     "The output format. `jsonl` returns one JSON object per event. `edn` returns one operation per \
      line, which Jepsen's checkers can read.",
 );
-pub const VIEW: Parameter<View> =
+pub static VIEW: Parameter<View> =
     Parameter::new("page", Some("live"), "The page to stream updates for.");
-pub const STOCK: Parameter<Units> = Parameter::new("stock", Some("1"), "The new stock.");
-pub const KEEP: Parameter<IdleExpiry> = Parameter::new(
+pub static STOCK: Parameter<Units> = Parameter::new("stock", Some("1"), "The new stock.");
+pub static KEEP: Parameter<IdleExpiry> = Parameter::new(
     "keep",
     None,
     "How long Redis keeps the product while it is idle. `forever` turns expiry off. The default is \
      the server's `--keep` flag. Products in SQL databases never expire. A number without a unit \
      is in ms.",
 );
-pub const LESSON: Parameter<Lesson> =
+pub static LESSON: Parameter<Lesson> =
     Parameter::new("lesson", Some("no-lock"), "The preset race to run.");
-pub const RACE_STRATEGIES: Parameter<StrategyId> =
+pub static RACE_STRATEGIES: Parameter<StrategyId> =
     Parameter::new("lock", None, "The strategies to race, one after another.")
         .repeatable(LOCKS_MAX);
-pub const BUYERS: Parameter<Buyers> =
+pub static BUYERS: Parameter<Buyers> =
     Parameter::new("buyers", None, "The number of concurrent clients.");
-pub const RACE_STOCK: Parameter<RaceStock> = Parameter::new("stock", None, "The initial stock.");
-pub const WORK: Parameter<RaceDuration> = Parameter::new(
+pub static RACE_STOCK: Parameter<RaceStock> = Parameter::new("stock", None, "The initial stock.");
+pub static WORK: Parameter<RaceDuration> = Parameter::new(
     "work",
     None,
     "Duration of the simulated work between reading and writing the stock. A number without a unit \
      is in ms.",
 );
-pub const RACE_TTL: Parameter<RaceDuration> =
+pub static RACE_TTL: Parameter<RaceDuration> =
     Parameter::new("ttl", None, "The lock's TTL. A number without a unit is in ms.");
-pub const RACE_RETRY: Parameter<RetryPolicy> = Parameter::new(
+pub static RACE_RETRY: Parameter<RetryPolicy> = Parameter::new(
     "retry",
     None,
     "How to retry when another request holds the lock, or after a version conflict.",
 );
-pub const SEED: Parameter<Seed> = Parameter::new(
+pub static SEED: Parameter<Seed> = Parameter::new(
     "seed",
     None,
     "The random seed that decides the order of clients and the retry jitter. By default, the \

@@ -53,6 +53,7 @@ pub trait Input: Sized {
 
 const TEXT_OR_NUMBER: &[Type] = &[Type::String, Type::Integer];
 
+#[derive(Clone)]
 pub struct BoundedInt<T, const MIN: u64, const MAX: u64>(pub T);
 
 pub type Quantity = BoundedInt<u32, 1, { QUANTITY_MAX as u64 }>;
@@ -83,6 +84,7 @@ impl<T: TryFrom<u64>, const MIN: u64, const MAX: u64> Input for BoundedInt<T, MI
     }
 }
 
+#[derive(Clone)]
 pub struct Delay(pub Duration);
 
 impl Input for Delay {
@@ -107,6 +109,7 @@ impl Input for Delay {
 }
 
 /// A duration of up to `MAX` seconds. With `IS_WHOLE`, whole milliseconds and at least 1.
+#[derive(Clone)]
 pub struct BoundedDuration<const MAX: u64, const IS_WHOLE: bool>(pub Duration);
 
 /// How long a lease lasts. Redis measures leases in whole milliseconds.

@@ -177,6 +177,20 @@ impl<'a> Fields<'a> {
         Ok(value)
     }
 
+    /// The value of a parameter, or else its default from the table.
+    ///
+    /// # Errors
+    /// The parameter is not valid, or is missing and has no default.
+    pub fn take_or_default<T: Input + Clone>(
+        &mut self,
+        parameter: &Parameter<T>,
+    ) -> Result<T, Problem> {
+        let name = parameter.name;
+        let missing =
+            || Problem::invalid(name, format!("parameter {name:?} is missing"), T::valid());
+        self.take(parameter)?.or_else(|| parameter.default_value().cloned()).ok_or_else(missing)
+    }
+
     /// The values of a parameter that may be given several times.
     ///
     /// # Errors

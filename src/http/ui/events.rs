@@ -55,7 +55,7 @@ pub async fn events(
     extensions: Extensions,
 ) -> Result<impl IntoResponse, Problem> {
     let mut fields = Fields::query(uri.query(), EventsParameters::ALL)?;
-    let view = fields.take(&VIEW)?.unwrap_or(View::Live);
+    let view = fields.take_or_default(&VIEW)?;
     let address = extensions.get::<Client>().map(|client| client.address);
     let events = app.live.subscribe_view(view, address)?.map(Ok::<_, Infallible>);
     let stop = app.draining.clone().cancelled_owned();

@@ -16,8 +16,8 @@ use locklab_shop::{backends::Backends, product::Item, stock::QUANTITY_MAX, strat
 /// The items are not valid, or there are several and the strategy sells one product at a time.
 pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item>, bool), Problem> {
     if !fields.has(&ITEMS) {
-        let product = fields.take(&PRODUCT)?.unwrap_or_default();
-        let quantity = fields.take(&QUANTITY)?.map_or(1, |quantity| quantity.0);
+        let product = fields.take_or_default(&PRODUCT)?;
+        let quantity = fields.take_or_default(&QUANTITY)?.0;
         // With one item, lock order is irrelevant, but its value is still validated.
         fields.take(&ORDER)?;
         return Ok((vec![Item { product, quantity }], false));
@@ -61,7 +61,7 @@ pub fn take_items(fields: &mut Fields, strategy: StrategyId) -> Result<(Vec<Item
         );
         return reject(&detail, "one product per purchase");
     }
-    if fields.take(&ORDER)?.unwrap_or(LockOrder::Sorted) == LockOrder::Sorted {
+    if fields.take_or_default(&ORDER)? == LockOrder::Sorted {
         items.sort_unstable_by(|one, other| one.product.cmp(&other.product));
     }
     Ok((items, true))

@@ -16,7 +16,7 @@ use locklab_shop::strategy::StrategyId;
 
 /// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy.
 pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Duration, Problem> {
-    let ttl = fields.take(&TTL)?.map_or(Duration::from_secs(5), |ttl| ttl.0);
+    let ttl = fields.take_or_default(&TTL)?.0;
     let name = strategy.row().name;
     if let Some(max) = app.backends.ttl_max(strategy.row()).filter(|max| ttl > *max) {
         let max = max.as_millis();
@@ -40,7 +40,7 @@ pub fn ttl(fields: &mut Fields, app: &App, strategy: StrategyId) -> Result<Durat
 
 /// How often leases may be extended. Rejects extensions if the strategy cannot extend leases.
 pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Problem> {
-    let extensions = fields.take(&EXTENSIONS)?.map_or(0, |max| max.0);
+    let extensions = fields.take_or_default(&EXTENSIONS)?.0;
     if extensions == 0 || strategy.row().extends_leases {
         return Ok(extensions);
     }
@@ -58,14 +58,13 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Prob
 
 /// The retry policy, backoff and timeout for acquiring the lock.
 pub fn retry_options(fields: &mut Fields) -> Result<RetryOptions, Problem> {
-    let default = RetryOptions::default();
     Ok(RetryOptions {
-        policy: fields.take(&RETRY)?.unwrap_or(default.policy),
-        base: fields.take(&BASE)?.map_or(default.base, |base| base.0),
-        cap: fields.take(&CAP)?.map_or(default.cap, |cap| cap.0),
-        max_retries: fields.take(&MAX_RETRIES)?.map_or(default.max_retries, |max| max.0),
-        wait: fields.take(&WAIT)?.map_or(default.wait, |wait| wait.0),
-        ..default
+        policy: fields.take_or_default(&RETRY)?,
+        base: fields.take_or_default(&BASE)?.0,
+        cap: fields.take_or_default(&CAP)?.0,
+        max_retries: fields.take_or_default(&MAX_RETRIES)?.0,
+        wait: fields.take_or_default(&WAIT)?.0,
+        ..RetryOptions::default()
     })
 }
 
@@ -74,6 +73,13 @@ mod tests {
     use locklab_locks::wait::RetryPolicy;
 
     use super::*;
+
+    #[test]
+    fn retry_defaults_are_those_of_the_library() {
+        let options = retry_options(&mut Fields::default()).unwrap();
+        let defaults = RetryOptions { seed: options.seed, ..RetryOptions::default() };
+        assert_eq!(format!("{options:?}"), format!("{defaults:?}"));
+    }
 
     #[test]
     fn retry_parameters_set_the_retry_options() {
