@@ -69,17 +69,12 @@ pub async fn serve(
     drain: Duration,
 ) -> (bool, Instant) {
     let connections = Arc::new(Connections::new(stop.clone()));
-    let mut failing = false;
+    let mut accept_errors = LogThrottle::default();
     while let Some(accepted) = stop.run_until_cancelled(listener.accept()).await {
         match accepted {
-            Ok(client) => {
-                failing = false;
-                connections.spawn_connection(&service, client);
-            }
+            Ok(client) => connections.spawn_connection(&service, client),
             Err(error) => {
-                // Only the first of several failures in a row is logged. Without file descriptors,
-                // there would be a hundred lines per second.
-                if !std::mem::replace(&mut failing, true) {
+                if accept_errors.allows(Instant::now()) {
                     tracing::warn!(%error, "cannot accept connections");
                 }
                 connections.open.lock().evict_idle();
@@ -98,6 +93,23 @@ pub async fn serve(
     let finished = time::timeout_at(deadline, connections.tasks.wait()).await.is_ok();
     connections.close_all.cancel();
     (finished, deadline)
+}
+
+/// Allows one log line a second. Without file descriptors, each eviction lets one `accept` succeed,
+/// and the next fails again.
+#[derive(Default)]
+struct LogThrottle {
+    logged_at: Option<Instant>,
+}
+
+impl LogThrottle {
+    fn allows(&mut self, now: Instant) -> bool {
+        let is_due = self.logged_at.is_none_or(|last| now - last >= Duration::from_secs(1));
+        if is_due {
+            self.logged_at = Some(now);
+        }
+        is_due
+    }
 }
 
 /// Accepts the connections in the backlog, which the kernel would reset, and closes the listener.
@@ -375,6 +387,14 @@ mod tests {
     use http_body_util::BodyExt;
 
     use super::*;
+
+    #[test]
+    fn accept_errors_are_logged_once_a_second() {
+        let start = Instant::now();
+        let mut throttle = LogThrottle::default();
+        let logged = (0..250).filter(|error| throttle.allows(start + ACCEPT_BACKOFF * *error));
+        assert_eq!(logged.collect::<Vec<u32>>(), [0, 100, 200]);
+    }
 
     #[test]
     fn keep_alive_announces_the_idle_timeout() {
