@@ -20,7 +20,7 @@ use std::{
 
 use axum::{
     Router,
-    extract::{Request, State},
+    extract::Request,
     http::{HeaderValue, Method, StatusCode, header},
     response::{IntoResponse, Redirect, Response},
 };
@@ -45,9 +45,7 @@ use self::{
 use crate::http::middleware::metrics::HttpMetrics;
 use locklab_shop::audit::Overlaps;
 
-/// The router. **Layers added here never see a purchase**: [`handle`] dispatches purchases before
-/// the router, which saves the route lookup and four allocations each. `/purchase` is listed for
-/// the API description and the 405 response. What must apply to every request goes in [`admit`].
+/// The router. A layer added here sees every request that [`admit`] has let in.
 fn routes() -> OpenApiRouter<Arc<App>> {
     OpenApiRouter::with_openapi(ApiDoc::openapi())
         .routes(routes!(api::purchase::purchase, api::purchase::purchase_by_url))
@@ -244,7 +242,8 @@ async fn admit(app: &Arc<App>, routes: &Routes, request: Request) -> Response {
             Problem::overload("too many open connections; retry later").into_response()
         }
         Ok(()) => {
-            let handler = AssertUnwindSafe(handle(app, routes, request)).catch_unwind();
+            let handler = routes.call(request).map(IntoResponse::into_response);
+            let handler = AssertUnwindSafe(handler).catch_unwind();
             let handler = match &page_request {
                 Some(page_request) => Box::pin(page_request.clone().answer(handler)).await,
                 None => handler.await,
@@ -268,16 +267,6 @@ async fn admit(app: &Arc<App>, routes: &Routes, request: Request) -> Response {
         response.headers_mut().insert(header::CONNECTION, HeaderValue::from_static("close"));
     }
     response
-}
-
-/// Dispatches a request to its handler. Purchases bypass the router: see [`routes()`].
-fn handle(app: &Arc<App>, routes: &Routes, request: Request) -> impl Future<Output = Response> {
-    let is_get_or_post = matches!(*request.method(), Method::GET | Method::POST);
-    if is_get_or_post && request.uri().path() == "/purchase" {
-        let purchase = Box::pin(api::purchase::purchase(State(Arc::clone(app)), request));
-        return purchase.map(IntoResponse::into_response).left_future();
-    }
-    routes.call(request).map(IntoResponse::into_response).right_future()
 }
 
 async fn not_found(request: Request) -> Response {
