@@ -39,7 +39,7 @@ pub struct RedisArgs {
 pub enum RedisMode {
     /// Locklab pipelines all Redis commands over one connection.
     Multiplexed,
-    /// Each Redis command takes a connection from a pool (the bb8 crate). This mode shows that a
+    /// Each Redis command takes a connection from a pool (bb8-redis). This mode shows that a
     /// pool can serve new commands before older ones.
     Pooled,
 }
