@@ -33,17 +33,23 @@ fn record_revision() {
         if std::env::var("PROFILE").is_ok_and(|profile| profile == "debug") {
             return None;
         }
-        println!("cargo::rerun-if-changed=.git/HEAD");
-        println!("cargo::rerun-if-changed=.git/refs/heads");
-        git_revision()
+        // A worktree keeps these elsewhere, and an archive has none. Cargo takes a missing file
+        // for a changed one.
+        for name in ["HEAD", "refs/heads"] {
+            let path = git(&["rev-parse", "--git-path", name])?;
+            if Path::new(&path).exists() {
+                println!("cargo::rerun-if-changed={path}");
+            }
+        }
+        git(&["rev-parse", "--short=12", "HEAD"])
     });
     let revision = revision.unwrap_or_else(|| "unknown".to_owned());
     println!("cargo::rustc-env=LOCKLAB_REVISION={revision}");
 }
 
-fn git_revision() -> Option<String> {
-    let output = Command::new("git").args(["rev-parse", "--short=12", "HEAD"]).output().ok()?;
+fn git(arguments: &[&str]) -> Option<String> {
+    let output = Command::new("git").args(arguments).output().ok()?;
     let text = String::from_utf8(output.stdout).ok()?;
-    let revision = text.trim();
-    (output.status.success() && !revision.is_empty()).then(|| revision.to_owned())
+    let line = text.trim();
+    (output.status.success() && !line.is_empty()).then(|| line.to_owned())
 }
