@@ -1,5 +1,5 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
-  install-current install-check install-examples install-bench run run-all servers binary build test-build test test-slow test-current test-all \
+  install-current install-check install-examples install-bench run run-all dashboards dashboards-down servers binary build test-build test test-slow test-current test-all \
   test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases test-client-cases test-kind-cases test-other-cases case record-case \
   test-current-cases test-nemesis test-packages lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
@@ -61,6 +61,9 @@ install-kubernetes:
 install-compose: install-backends
 	@scripts/need dockerd docker.io
 	@scripts/need docker-compose docker-compose
+	@scripts/conda-forge .venv/bin/docker-compose docker-compose https://docs.docker.com/compose/install/
+	@scripts/need curl curl
+	@scripts/need socat socat
 	@scripts/need ip iproute2
 	@scripts/need prometheus prometheus
 	@scripts/k6
@@ -170,6 +173,12 @@ binary: $(if $(ALL),install-build,install-run) ## build target/release/locklab a
 build: install-build ## build target/release/locklab with all features, which etcd and ZooKeeper need
 	cargo build $(QUICK)
 	@touch target/release/.all
+
+dashboards: ## start Prometheus and Grafana in Docker, for the server of `make run`
+	@scripts/dashboards
+
+dashboards-down: ## stop them
+	@scripts/dashboards down
 
 # Former target names.
 run-all:

@@ -30,9 +30,8 @@ scrape_configs:
     #       port: 8080
     #       refresh_interval: 5s
     http_sd_configs:
-      # If Locklab runs on the host, use host.docker.internal:8080, and start Locklab with
-      # `--allowed-hosts host.docker.internal`. On Linux, also add `--listen 172.17.0.1:8080`, because
-      # containers cannot reach the host's 127.0.0.1. If Prometheus runs on the host too, use localhost:8080.
+      # For a Locklab on the host, `make dashboards` replaces this address with 127.0.0.1:8080, or under Docker
+      # Desktop with host.docker.internal:8080. If your own Prometheus runs on the host, use localhost:8080.
       - url: http://app:8080/targets
         refresh_interval: 5s
 

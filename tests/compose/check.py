@@ -22,6 +22,7 @@ import urllib.request
 import yaml
 
 from daemon import PRIVATE, PROGRAMS, SOCKET, Failed, NoDaemon, make_images, run, start, until
+from dashboards import check_dashboards
 
 ROOT = pathlib.Path(__file__).parents[2]
 CHECKOUT = PRIVATE / "checkout"
@@ -198,7 +199,7 @@ def check(cgroup, locklab):
     os.environ["DOCKER_HOST"] = SOCKET
     daemon = start(cgroup)
     variables = re.findall("^ENV .*", (ROOT / "Dockerfile").read_text(), re.M)
-    make_images({service["image"] for service in SERVICES.values()}, variables)
+    make_images({service["image"] for service in COMPOSE["services"].values()}, variables)
     copy_checkout()
     for profile, lessons in LESSONS.items():
         began = time.monotonic()
@@ -206,6 +207,7 @@ def check(cgroup, locklab):
         shown = [lesson(project) for lesson in lessons]
         project.end()
         print(f"compose: {profile}: {', '.join(shown)}: {time.monotonic() - began:.0f} s", flush=True)
+    check_dashboards(ROOT, CHECKOUT, COMPOSE, locklab)
     daemon.terminate()
     daemon.wait()
 

@@ -14,6 +14,7 @@ PROGRAMS = "/programs"
 PATH = f"{PROGRAMS}:/usr/sbin:/usr/bin"
 # What images start, unless they are told otherwise.
 STARTS = {
+    "grafana/grafana": "grafana-image",
     "grafana/k6": "k6",
     "locklab": "locklab",
     "mysql": "mysql-image",

@@ -1,4 +1,4 @@
-//! `scripts/need`, with a stand-in for `apt-get`.
+//! What the scripts of `make` do when a program is missing.
 
 use std::{env, fs, os::unix::fs::PermissionsExt, process::Output};
 
@@ -42,4 +42,13 @@ fn another_error_ends_the_install_with_its_message() {
         !output.status.success() && text(&output.stderr).contains("Unable to locate"),
         "{output:?}"
     );
+}
+
+#[test]
+fn dashboards_without_docker_point_to_the_live_page() {
+    let mut command = binary::command_of(root().join("scripts/dashboards").to_str().unwrap(), &[]);
+    command.env("DOCKER_HOST", "tcp://127.0.0.1:1").env("LOCKLAB_LISTEN", "0.0.0.0:8090");
+    let output = command.output().unwrap();
+    assert!(!output.status.success(), "{output:?}");
+    assert!(text(&output.stderr).ends_with("http://127.0.0.1:8090/live\n"), "{output:?}");
 }

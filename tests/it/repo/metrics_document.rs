@@ -22,7 +22,7 @@ share a port, each series has a `server` label, and `locklab_server_up` shows wh
 
 ## Grafana dashboards
 
-`docker compose up --build --wait` starts Grafana on http://127.0.0.1:3000, with dashboards for strategies, backends and
+Beside `make run`, `make dashboards` starts Grafana on http://127.0.0.1:3000, with dashboards for strategies, backends and
 k6 runs. Without Docker, configure Prometheus as in `prometheus.yml`, and import `grafana/dashboards`. The dashboards
 and [alerts](alerts.md) need a 1 s scrape interval.
 
