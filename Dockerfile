@@ -16,6 +16,8 @@ COPY . .
 
 # Shown by locklab_build_info. Declared here, so that another revision repeats no step above.
 ARG LOCKLAB_REVISION=unknown
+# `dist` is fully optimized. `quick` is the build of `make run`, which docker-compose.yml selects.
+ARG LOCKLAB_BUILD=dist
 
 # The caches outlive this layer: a change to the sources compiles our crates, not their dependencies. Cargo
 # judges by file times, and a checkout can be older than the cache, hence the touch. `target` is a
@@ -25,8 +27,10 @@ RUN --mount=type=cache,target=/usr/local/cargo/registry \
     set -eu; \
     out="/target/$(uname -m)"; \
     find . -type f -exec touch {} +; \
-    cargo build --profile dist --locked --bin locklab --target-dir "$out"; \
-    install -D "$out/dist/locklab" /out/locklab
+    profile=$LOCKLAB_BUILD config=''; \
+    if [ "$profile" = quick ]; then profile=release config=--config=scripts/quick-build.toml; fi; \
+    cargo build --profile "$profile" $config --locked --package locklab --target-dir "$out"; \
+    install -D "$out/$profile/locklab" /out/locklab
 
 # Debian rather than distroless: without REDIS_URL, locklab starts its own private Redis, and who types
 # `docker run` expects the first purchase to work. That takes redis-server, which distroless has no way

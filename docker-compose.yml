@@ -44,6 +44,8 @@ x-app: &app
     context: .
     args:
       LOCKLAB_REVISION: ${LOCKLAB_REVISION:-unknown}
+      # For the fully optimized build of the published image, which takes much longer: LOCKLAB_BUILD=dist
+      LOCKLAB_BUILD: ${LOCKLAB_BUILD:-quick}
   image: locklab:local
   ports:
     # Each container needs its own port. To run three instances, under which `mutex` oversells:
