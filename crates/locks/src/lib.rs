@@ -225,7 +225,7 @@
 )]
 pub mod clients;
 #[doc(hidden)]
-pub mod duration;
+pub use locklab_parsers::duration;
 pub mod error;
 mod facade;
 #[doc(hidden)]

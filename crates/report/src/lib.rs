@@ -39,7 +39,9 @@ pub use self::{
     timeline::Timeline,
 };
 use self::{ids::Ids, subject::Subject};
-use locklab_shop::{backends::version::ServerVersion, measure::revision};
+#[doc(hidden)]
+pub use locklab_shop::backends::version::ServerVersion;
+use locklab_shop::measure::revision;
 
 /// The results of a scenario.
 #[derive(Debug)]

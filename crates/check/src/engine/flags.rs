@@ -4,7 +4,7 @@ use std::ffi::OsString;
 
 use tokio::time::Duration;
 
-use locklab_locks::duration;
+use locklab_parsers::duration;
 
 /// A command line, quoted for a shell.
 pub(crate) fn shell_words(command: &[OsString]) -> String {

@@ -27,7 +27,7 @@ use tokio::{
 };
 
 use locklab_embedded::clean_env;
-use locklab_shop::measure::proc;
+use locklab_proc as proc;
 
 /// Joins the worker's process group, and kills it when its input ends: that is, when Locklab exits
 /// in any way. It also keeps the group's id from being reused while Locklab may still signal it.

@@ -18,7 +18,7 @@ use crate::{
         trial::Trial,
     },
 };
-use locklab_shop::number;
+use locklab_parsers::number;
 
 /// Each permit adds a worker to every schedule.
 pub(crate) const HOLDERS_MAX: u8 = 10;

@@ -5,7 +5,7 @@ use std::thread;
 use clap::{ArgMatches, Args, Command, FromArgMatches, parser::ValueSource};
 use tokio::time::Duration;
 
-use locklab_shop::number;
+use locklab_parsers::number;
 
 /// Each schedule has a Redis and a few workers, so memory limits them too.
 const JOBS_MAX: u8 = 16;

@@ -23,7 +23,7 @@ use crate::{
     },
 };
 use locklab_embedded::redis::ask;
-use locklab_shop::backends::version::ServerVersion;
+use locklab_report::ServerVersion;
 
 const TRIES: usize = 3;
 /// Each step multiplies the schedules.

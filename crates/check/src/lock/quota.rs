@@ -11,7 +11,7 @@ use crate::{
     engine::flags::seconds,
     lock::lock_profile::{TTL_MAX, TTL_MIN},
 };
-use locklab_locks::duration;
+use locklab_parsers::duration;
 use locklab_report::counted;
 
 /// Each call is a process, and a schedule starts twice the limit at once.

@@ -28,8 +28,7 @@ use crate::{
         worker_history::{Fault, Phase},
     },
 };
-use locklab_report::Report;
-use locklab_shop::backends::version::ServerVersion;
+use locklab_report::{Report, ServerVersion};
 
 /// How often a finding is replayed before giving up.
 const REPLAYS_MAX: usize = 3;

@@ -25,8 +25,7 @@ use crate::{
     },
 };
 use locklab_embedded::redis::RedisSpec;
-use locklab_locks::token::OwnerToken;
-use locklab_shop::measure::proc;
+use locklab_proc as proc;
 
 /// How often a refused worker must repeat a command to show that it is retrying.
 const REPEATS: usize = 2;
@@ -63,7 +62,7 @@ impl Worker {
         let relay = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
         let http = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
         let address = relay.local_addr()?;
-        let prefix = format!("/{}", OwnerToken::random().as_str());
+        let prefix = format!("/{:032x}", rand::random::<u128>());
         let variables = [
             ("LOCKLAB", format!("http://{}{prefix}", http.local_addr()?)),
             ("REDIS_URL", redis.url(address)),

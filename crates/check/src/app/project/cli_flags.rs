@@ -5,7 +5,7 @@ use std::{ffi::OsString, path::PathBuf};
 use clap::{
     ArgGroup, ArgMatches, Args, Command, FromArgMatches, ValueEnum, ValueHint, parser::ValueSource,
 };
-use locklab_shop::number;
+use locklab_parsers::number;
 use tokio::time::Duration;
 
 use crate::{

@@ -1,7 +1,6 @@
 //! The finished report of `check-app`.
 
-use locklab_report::{Report, ci::Case};
-use locklab_shop::backends::version::ServerVersion;
+use locklab_report::{Report, ServerVersion, ci::Case};
 use serde::Serialize;
 
 use crate::app::{
