@@ -46,8 +46,8 @@ EXPECTED: dict[str, dict[str, str]] = {
 
 def card(locklab: str) -> bool:
     workers = {
-        "sh": ["sh", ROOT / "crates/check/workers/worker.sh"],
-        "python": [sys.executable, ROOT / "crates/check/workers/worker.py"],
+        "sh": ["sh", ROOT / "crates/workers/programs/worker.sh"],
+        "python": [sys.executable, ROOT / "crates/workers/programs/worker.py"],
     }
     is_met = True
     for name, worker in workers.items():

@@ -16,11 +16,9 @@ use crate::http::{
     },
 };
 use locklab_report::html::prose;
-use locklab_scenarios::{
-    check::{EXAMPLES, SEMAPHORE_EXAMPLES},
-    decision::{Answer, Decision, Question},
-};
+use locklab_scenarios::decision::{Answer, Decision, Question};
 use locklab_shop::strategy::StrategyId;
+use locklab_workers::{EXAMPLES, SEMAPHORE_EXAMPLES};
 
 /// The sections of `docs/symptoms.md`.
 const SYMPTOMS: [(&str, &str); 5] = [

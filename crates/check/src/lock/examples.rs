@@ -1,30 +1,8 @@
 //! The workers that `locklab check --example` prints.
 
 use crate::lock::quota::Rate;
-
-/// Correct workers: the name of each language, and the source code.
-pub const EXAMPLES: [(&str, &str); 4] = [
-    ("php", include_str!("../../workers/worker.php")),
-    ("python", include_str!("../../workers/worker.py")),
-    ("node", include_str!("../../workers/worker.js")),
-    ("sh", include_str!("../../workers/worker.sh")),
-];
-
-/// Further examples, which have no place in the public array.
-const MORE_EXAMPLES: [(&str, &str); 4] = [
-    ("laravel", include_str!("../../workers/laravel.php")),
-    ("ruby", include_str!("../../workers/worker.rb")),
-    ("go", include_str!("../../workers/worker.go")),
-    ("java", include_str!("../../workers/Worker.java")),
-];
-
-/// Correct semaphores with three permits: the name of each language, and the source code.
-pub const SEMAPHORE_EXAMPLES: &[(&str, &str)] = &[
-    ("php", include_str!("../../workers/semaphore.php")),
-    ("python", include_str!("../../workers/semaphore.py")),
-    ("node", include_str!("../../workers/semaphore.js")),
-    ("sh", include_str!("../../workers/semaphore.sh")),
-];
+pub use locklab_workers::{EXAMPLES, SEMAPHORE_EXAMPLES};
+use locklab_workers::{MORE_EXAMPLES, NODE_LIMITER, PYTHON_LIMITER};
 
 /// The lock in each language.
 pub(crate) fn locks() -> impl Iterator<Item = (&'static str, &'static str)> {
@@ -34,8 +12,8 @@ pub(crate) fn locks() -> impl Iterator<Item = (&'static str, &'static str)> {
 /// A rate limiter with this rate. The error names the languages that have one.
 pub(crate) fn limiter(language: &str, rate: Rate) -> Result<String, String> {
     let source = match language {
-        "python" => include_str!("../../workers/limiter.py"),
-        "node" => include_str!("../../workers/limiter.js"),
+        "python" => PYTHON_LIMITER,
+        "node" => NODE_LIMITER,
         _ => {
             return Err(format!(
                 "there is no rate limiter example for {language}. With --rate, choose python or \
