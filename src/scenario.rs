@@ -10,8 +10,8 @@ use crate::{
     lab::HttpLab,
 };
 use locklab_cli::Config;
+pub use locklab_experiments::{ScenarioError, run};
 use locklab_report::Report;
-pub use locklab_scenarios::{ScenarioError, run};
 
 /// Runs requested races one at a time, until `stop` is cancelled. Rejects all of them if the
 /// history is too small to audit a race.
@@ -52,7 +52,7 @@ async fn run_race(
     stop: &CancellationToken,
 ) -> Result<Report, ScenarioError> {
     let carry_out =
-        |command| locklab_scenarios::carry_out(&lab.inner, config, command, &race.watched, stop);
+        |command| locklab_experiments::carry_out(&lab.inner, config, command, &race.watched, stop);
     let mut joined = carry_out(&race.commands[0]).await?;
     for command in &race.commands[1..] {
         // Only a race that was stopped has an answer.

@@ -17,9 +17,9 @@ use tokio::{
 
 use self::{example::Example, params::RaceRequest};
 use crate::http::response::problem::Problem;
+use locklab_experiments::ProgressHandle;
 use locklab_locks::token::OwnerToken;
 use locklab_report::{Report, html, provenance};
-use locklab_scenarios::ProgressHandle;
 
 /// How many races are kept.
 pub const RACES_MAX: usize = 50;

@@ -25,7 +25,7 @@ const PACKAGE_ALIASES: [(&str, &str); 27] = [
     ("locklab::release", "locklab_locks::lease"),
     ("locklab::report", "locklab_report"),
     ("locklab::run", "locklab_shop::run"),
-    ("locklab::scenario", "locklab_scenarios"),
+    ("locklab::scenario", "locklab_experiments"),
     ("locklab::sell", "locklab_shop::sell"),
     ("locklab::shop", "locklab_shop::shop"),
     ("locklab::stock", "locklab_shop::stock"),

@@ -5,10 +5,11 @@
 use clap::{ArgMatches, Command};
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
 
-use crate::{ScenarioError, check_command, ci_output::CiOutput, print_report};
+use crate::{check_command, ci_output::CiOutput};
 use locklab_check::CheckArgs;
 pub use locklab_check::{EXAMPLES, SEMAPHORE_EXAMPLES};
 use locklab_cli::Config;
+use locklab_experiments::{ScenarioError, output::print_report};
 use locklab_report::ci::Case;
 
 /// The name of the subcommand.

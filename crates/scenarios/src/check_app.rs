@@ -10,14 +10,15 @@ use std::{
 
 use clap::{ArgMatches, Command};
 use futures_util::{TryFutureExt, future::LocalBoxFuture};
+use serde::Serialize;
 
-use crate::{
-    Progress, ScenarioError, check_command,
-    ci_output::CiOutput,
-    harness::output::{Document, print_report_with, print_text},
-};
+use crate::{check_command, ci_output::CiOutput};
 use locklab_check::app::{self, AppReport, CheckAppArgs, Listener, Project};
 use locklab_cli::{Config, OutputArgs};
+use locklab_experiments::{
+    ScenarioError,
+    output::{Document, Progress, print_report_with, print_text},
+};
 use locklab_report::Report;
 
 /// The name of the subcommand.
@@ -115,8 +116,8 @@ pub fn run<'a>(
             check,
             unchecked,
         );
-        let render = |report: AppReport, width| printer.unprinted(&report, width);
-        let report = report.inspect_ok(|it| ci.record(it.cases()));
+        let render = |AppDocument(report), width| printer.unprinted(&report, width);
+        let report = report.inspect_ok(|it| ci.record(it.cases())).map_ok(AppDocument);
         ci.finish(print_report_with(config, &output, report, render, Report::met).await)
     })
 }
@@ -148,13 +149,17 @@ impl Printer<'_> {
     }
 }
 
-impl Document for AppReport {
+#[derive(Serialize)]
+#[serde(transparent)]
+struct AppDocument(AppReport);
+
+impl Document for AppDocument {
     fn report(&self) -> &Report {
-        self.as_ref()
+        self.0.as_ref()
     }
 
     fn page(&self) -> String {
-        self.html()
+        self.0.html()
     }
 
     /// The report already says so.

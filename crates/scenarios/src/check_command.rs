@@ -4,8 +4,9 @@ use std::io::{self, Write};
 
 use clap::{ArgMatches, Args, Command, FromArgMatches};
 
-use crate::{Progress, ScenarioError, ci_output};
+use crate::ci_output;
 use locklab_cli::OutputArgs;
+use locklab_experiments::{ScenarioError, output::Progress};
 
 /// A subcommand with the flags of `A`, and the output flags.
 pub fn command<A: Args>(name: &'static str, quiet_help: &'static str) -> Command {

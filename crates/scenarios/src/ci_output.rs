@@ -10,12 +10,11 @@ use std::{
 use clap::{Arg, ArgMatches, ValueHint, value_parser};
 use tokio::time::Instant;
 
-use crate::{
-    ScenarioError,
-    error::EXIT_NOT_MEASURED,
-    harness::output::{check_writable, write_file},
-};
 use locklab_cli::GithubActions;
+use locklab_experiments::{
+    ScenarioError,
+    output::{EXIT_NOT_MEASURED, check_writable, write_file},
+};
 use locklab_report::ci::{self, Case, Status};
 
 const JUNIT: &str = "junit";

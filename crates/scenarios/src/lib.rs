@@ -1,96 +1,17 @@
-//! Scenarios: CLI experiments that show how locks behave when their holders or servers fail. Each
-//! is a module that produces a [`locklab_report::Report`].
+//! The subcommands that print a report: the lab's scenarios, and the two checkers.
+//!
+//! The lab and the checkers meet here, so every change of either compiles this package: keep it thin.
 
-mod advise;
-mod anomaly;
-mod charge;
 pub mod check;
 pub mod check_app;
 mod check_command;
-mod choose_ttl;
 mod ci_output;
-mod compare;
-mod crash;
-mod deadlock;
-mod error;
-mod failover;
-mod harness;
-mod leader;
-mod nemesis;
-mod oversell;
-mod partition;
-mod pause;
-mod retry_comparison;
-mod run_all;
 
-pub use self::{
-    advise::{ONCE, choose, decision},
-    error::ScenarioError,
-    harness::{
-        progress::{Doing, ProgressHandle},
-        web_races::carry_out,
-    },
-};
-// The scenarios import these from here.
-use self::harness::{
-    AGAIN, Harness, RunContext, STEP_TIMEOUT, final_state::FinalState, output::print_report, poll,
-    progress::Progress, record_versions, stall::StallMonitor, until,
-};
-use futures_util::future::LocalBoxFuture;
-use locklab_cli::{AnomalySelection, Config, Scenario};
-
-/// Runs a scenario, shows its report, and gives the exit code.
-///
-/// # Errors
-/// The scenario could not be run, or its report could not be written.
-pub fn run<'a>(
-    config: &'a Config,
-    scenario: &'a Scenario,
-) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
-    Box::pin(async move {
-        let context = &RunContext { config: config.clone(), host: None };
-        let (output, report): (_, LocalBoxFuture<'_, _>) = match scenario {
-            Scenario::Buyers => {
-                return harness::race::worker_process::run(config).await.map(|()| 0);
-            }
-            Scenario::Oversell(args) => (&args.run.report, Box::pin(oversell::run(context, args))),
-            Scenario::Deadlock(args) => (&args.run.report, Box::pin(deadlock::run(context, args))),
-            Scenario::Crash(args) => (&args.run.report, Box::pin(crash::run(context, args))),
-            Scenario::Retry(args) => {
-                (&args.run.report, Box::pin(retry_comparison::run(config, args)))
-            }
-            Scenario::Pause(args) => (&args.run.report, Box::pin(pause::run(context, args))),
-            Scenario::Compare(args) => (&args.report, Box::pin(compare::run(config, args))),
-            Scenario::RunAll(args) => (&args.run.report, Box::pin(run_all::run(config, args))),
-            Scenario::Leader(args) => (&args.report, Box::pin(leader::run(context, args))),
-            Scenario::Partition(args) => (&args.report, Box::pin(partition::run(config, args))),
-            Scenario::Failover(args) => (&args.report, Box::pin(failover::run(config, args))),
-            Scenario::Nemesis(args) => (&args.report, Box::pin(nemesis::run(config, args))),
-            Scenario::Anomaly(args) => {
-                let names = args.names.iter().map(|name| (*name).into()).collect();
-                (&args.report, Box::pin(anomaly::run(config, names)))
-            }
-            Scenario::Charge(args) => (&args.report, Box::pin(charge::run(config, args))),
-            Scenario::Advise(args) => return advise::run(config, args).await,
-            Scenario::ChooseTtl(args) => (&args.report, Box::pin(choose_ttl::run(config, args))),
-        };
-        print_report(config, output, report).await
-    })
-}
-
-/// Like [`run`] for `locklab anomaly`, with the anomalies that [`Scenario`] cannot name.
 #[doc(hidden)]
-pub fn run_anomalies<'a>(
-    config: &'a Config,
-    matches: &'a clap::ArgMatches,
-) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
-    Box::pin(async move {
-        let AnomalySelection { names, report } = clap::FromArgMatches::from_arg_matches(matches)
-            .map_err(|error| ScenarioError::Usage(error.to_string()))?;
-        let scenario: LocalBoxFuture<'_, _> = Box::pin(anomaly::run(config, names));
-        print_report(config, &report, scenario).await
-    })
-}
+pub use locklab_experiments::run_anomalies;
+pub use locklab_experiments::{
+    Doing, ONCE, ProgressHandle, ScenarioError, carry_out, choose, decision, run,
+};
 
 // Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]

@@ -12,9 +12,9 @@ use tokio_util::sync::CancellationToken;
 
 use super::presets::Lesson;
 use locklab_cli::Config;
+use locklab_experiments::{ProgressHandle, carry_out};
 use locklab_lab::Lab;
 use locklab_report::{Report, html};
-use locklab_scenarios::{ProgressHandle, carry_out};
 
 /// How long a request for the first page waits for the race. It usually takes a tenth of that.
 const READY_TIMEOUT: Duration = Duration::from_secs(2);

@@ -36,7 +36,7 @@ use crate::http::{
         race::{self, lessons::Start},
     },
 };
-use locklab_scenarios::Doing;
+use locklab_experiments::Doing;
 
 const RENDER_INTERVAL: Duration = Duration::from_millis(250);
 

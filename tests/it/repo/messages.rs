@@ -22,7 +22,7 @@ const FOREIGN: &[(&str, &str)] = &[
     ("crates/locks/src/clients/", "/"),
     // Scripts that run other programs.
     ("crates/embedded/", "--"),
-    ("crates/scenarios/src/harness/faults/netns.rs", "--net"),
+    ("crates/experiments/src/harness/faults/netns.rs", "--net"),
     // What `check-app` passes to an application, and flags of Bundler, curl, MariaDB and workers.
     ("crates/check/src/app/testbed/environment.rs", "MYSQL_"),
     ("crates/check/src/app/testbed/environment.rs", "POSTGRES_"),
@@ -219,7 +219,8 @@ fn messages_name_only_what_exists() {
     let mut unknown = BTreeSet::new();
     for (place, message) in &messages {
         // A scenario's messages may advise only its own flags.
-        let module = place.strip_prefix("crates/scenarios/src/").or(place.strip_prefix("crates/"));
+        let module =
+            place.strip_prefix("crates/experiments/src/").or(place.strip_prefix("crates/"));
         let module =
             if place.starts_with("crates/check/src/app") { Some("check_app") } else { module };
         let module = module.map(|it| name(it, "_").replace('_', "-"));

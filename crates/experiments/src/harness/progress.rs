@@ -97,7 +97,7 @@ impl Progress {
     }
 
     /// Hides the spinner while `print` runs.
-    pub(crate) fn suspend(&self, print: impl FnOnce()) {
+    pub fn suspend(&self, print: impl FnOnce()) {
         self.bar.suspend(print);
     }
 
