@@ -1,17 +1,13 @@
-//! The Locklab server: HTTP API and web pages ([`http`]), processes and signals ([`server`]).
+//! The `locklab` program: [`program`] runs each subcommand. The handler of `/purchase` is in
+//! `crates/api`, and the pages are in `crates/server`.
 //!
 //! Locklab sells limited stock under the lock that each request specifies, and detects overselling
 //! from recorded evidence. `docs/architecture.md` has the map of the packages, the path of a
 //! request, and the invariants.
 
-mod compat;
-pub mod http;
-pub mod lab;
 pub mod program;
-pub mod scenario;
-pub mod server;
-pub mod signals;
-pub mod telemetry;
+
+pub use locklab_server::{http, lab, scenario, server, signals, telemetry};
 
 // Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]

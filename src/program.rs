@@ -16,16 +16,12 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::Level;
 
-use crate::{
-    http::ui::docs,
-    scenario,
-    server::{self, ServerError},
-    signals::Signals,
-    telemetry,
-};
 use locklab_cli::{Cli, Command, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat};
 use locklab_lab::http_client;
 use locklab_scenarios::{ScenarioError, check, check_app, run_anomalies};
+use locklab_server::{
+    manual_page, run_server, scenario, server::ServerError, signals::Signals, telemetry,
+};
 use locklab_shop::measure::revision;
 
 /// The shutdown timeout for blocking threads, such as DNS lookups and terminal prompts.
@@ -37,7 +33,7 @@ const RUNTIME_SHUTDOWN_TIMEOUT: Duration = Duration::from_millis(500);
 /// are polled: the binary would compile most of the library a second time.
 pub fn run() -> ExitCode {
     revision::tell(env!("LOCKLAB_REVISION"));
-    locklab_report::html::set_manual(docs::standalone);
+    locklab_report::html::set_manual(manual_page);
     // The programs under test inherit the environment, and may need variables such as PGHOST.
     let is_check =
         env::args_os().nth(1).is_some_and(|arg| arg == check::NAME || arg == check_app::NAME);
@@ -132,9 +128,9 @@ async fn run_command(cli: Cli, matches: &ArgMatches) -> ExitCode {
                 let timeout = if name == check::NAME { REPORT_TIMEOUT } else { APP_REPORT_TIMEOUT };
                 run_scenario(&config, timeout, async |config| run(config, args).await).await
             }
-            _ => server_exit(server::run(&config, None).await),
+            _ => server_exit(run_server(&config, None).await),
         },
-        Command::Member(args) => server_exit(server::run(&config, Some(&args)).await),
+        Command::Member(args) => server_exit(run_server(&config, Some(&args)).await),
         Command::Completions(args) => command_exit(print(&args.script(&command_line()))),
         Command::Man(args) => {
             command_exit(args.write(&command_line()).and_then(|page| print(&page)))

@@ -269,7 +269,7 @@ class Locklab(unittest.TestCase):
         return {variable["name"]: variable.get("value") for variable in variables}
 
     def test_settings_and_routes_exist(self):
-        routes = (ROOT / "src/http/api/status.rs").read_text()
+        routes = (ROOT / "crates/server/src/http/api/status.rs").read_text()
         for folder, pod in self.pods.items():
             for name in self.settings(folder):
                 self.assertIn(f'env = "{name}"', self.source, folder)

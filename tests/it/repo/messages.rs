@@ -37,9 +37,9 @@ const FOREIGN: &[(&str, &str)] = &[
     ("crates/check/src/app/report/html.rs", "--actors:"),
     ("crates/check/src/app/report/html.rs", "--column:"),
     ("crates/report/src/html/style.rs", "--strategy:"),
-    ("src/http/ui/assets.rs", "/images.rs"),
-    ("src/http/ui/race.rs", "/report."),
-    ("src/http/ui/recommendation.rs", "/s"),
+    ("crates/server/src/http/ui/assets.rs", "/images.rs"),
+    ("crates/server/src/http/ui/race.rs", "/report."),
+    ("crates/server/src/http/ui/recommendation.rs", "/s"),
 ];
 
 /// The string literals of Rust source, without its tests and comments.
@@ -204,7 +204,7 @@ fn messages_name_only_what_exists() {
     let interface = Interface::new(messages.iter().map(|(_, it)| it.as_str()));
     // A single word is an argument or a name, unless it is a link of a page.
     messages.retain(|(path, it)| {
-        it.contains(' ') || path.starts_with("src/http/ui") && it.starts_with('/')
+        it.contains(' ') || path.starts_with("crates/server/src/http/ui") && it.starts_with('/')
     });
     for command in interface.line.get_subcommands().chain([&interface.line]) {
         let place = format!("help of {}", command.get_name());

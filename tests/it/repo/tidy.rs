@@ -150,10 +150,13 @@ fn metric_names_follow_conventions() {
 /// The server has every page of the documentation.
 #[test]
 fn every_page_is_served() {
-    let source = read("src/http/ui/docs.rs");
+    let source = read("crates/server/src/http/ui/docs.rs");
     for (path, _) in files("docs", "md") {
         let name = path.strip_prefix("docs/").unwrap();
-        assert!(source.contains(&format!("    {name:?}: ")), "src/http/ui/docs.rs lacks {name}");
+        assert!(
+            source.contains(&format!("    {name:?}: ")),
+            "crates/server/src/http/ui/docs.rs lacks {name}"
+        );
     }
 }
 

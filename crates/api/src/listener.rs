@@ -1,0 +1,417 @@
+//! The accept loop, with what `axum::serve` lacks: a connection limit, eviction of idle
+//! connections, and timeouts for slow clients.
+
+use std::{
+    collections::BTreeMap,
+    convert::Infallible,
+    iter,
+    net::{IpAddr, SocketAddr},
+    pin::{Pin, pin},
+    sync::{
+        Arc,
+        atomic::{AtomicBool, AtomicU64, Ordering},
+    },
+    task::{Context, Poll},
+};
+
+use futures_util::FutureExt;
+use hyper::{
+    Request, Response,
+    body::{Body, Frame, Incoming, SizeHint},
+    header::{CONNECTION, HeaderName, HeaderValue},
+    server::conn::http1,
+    service::service_fn,
+};
+use hyper_util::rt::TokioIo;
+use nix::sys::resource::{Resource, getrlimit, setrlimit};
+use parking_lot::Mutex;
+use tokio::{
+    net::{TcpListener, TcpStream},
+    time::{self, Duration, Instant},
+};
+use tokio_io_timeout::TimeoutStream;
+use tokio_util::{sync::CancellationToken, task::TaskTracker};
+
+use crate::{request::client::Client, service::Service};
+
+/// The most connections that are open at once. The operating system may allow fewer.
+const CONNECTIONS_MAX: usize = 10_000;
+/// Extra connections that are accepted when all others are busy, for health checks only.
+const OVERFLOW_CONNECTIONS_MAX: usize = 256;
+/// The value of `idle_since` while a request is in flight.
+const BUSY: u64 = u64::MAX;
+/// The timeout for the headers of its first request.
+const FIRST_HEADER_TIMEOUT: Duration = Duration::from_secs(10);
+/// The timeout for the headers of later requests. It also closes idle connections.
+const HEADER_TIMEOUT: Duration = Duration::from_secs(60);
+/// Announces [`HEADER_TIMEOUT`], so that a client's pool can retire an idle connection before a
+/// request races its closing.
+const KEEP_ALIVE: (HeaderName, HeaderValue) =
+    (HeaderName::from_static("keep-alive"), HeaderValue::from_static("timeout=60"));
+/// How long a client may stop reading. What was sent to it waits in memory meanwhile.
+const WRITE_TIMEOUT: Duration = Duration::from_secs(20);
+const HEADER_MAX: usize = 64 * 1024;
+/// The backoff after a failed `accept`, such as when file descriptors have run out.
+const ACCEPT_BACKOFF: Duration = Duration::from_millis(10);
+/// How long idle connections stay open on shutdown, so that a request in transit does not hit a
+/// closed connection.
+const SHUTDOWN_GRACE: Duration = Duration::from_millis(500);
+
+/// Serves until `stop` is cancelled, then drains connections for at most `drain` and closes the
+/// rest. Returns whether all drained in time, and the drain deadline.
+///
+/// # Cancellation
+/// Dropping the future closes the listener. Open connections go on in their own tasks.
+pub async fn serve(
+    listener: TcpListener,
+    service: Service,
+    stop: &CancellationToken,
+    drain: Duration,
+) -> (bool, Instant) {
+    let connections = Arc::new(Connections::new(stop.clone()));
+    let mut accept_errors = LogThrottle::default();
+    while let Some(accepted) = stop.run_until_cancelled(listener.accept()).await {
+        match accepted {
+            Ok(client) => connections.spawn_connection(&service, client),
+            Err(error) => {
+                if accept_errors.allows(Instant::now()) {
+                    tracing::warn!(%error, "cannot accept connections");
+                }
+                connections.open.lock().evict_idle();
+                time::sleep(ACCEPT_BACKOFF).await;
+            }
+        }
+    }
+    for client in drain_backlog(listener) {
+        connections.spawn_connection(&service, client);
+    }
+    let deadline = Instant::now() + drain;
+    connections.tasks.close();
+    let grace = SHUTDOWN_GRACE.min(drain / 2);
+    time::timeout(grace, connections.tasks.wait()).await.ok();
+    connections.close_idle.cancel();
+    let finished = time::timeout_at(deadline, connections.tasks.wait()).await.is_ok();
+    connections.close_all.cancel();
+    (finished, deadline)
+}
+
+/// Allows one log line a second. Without file descriptors, each eviction lets one `accept` succeed,
+/// and the next fails again.
+#[derive(Default)]
+struct LogThrottle {
+    logged_at: Option<Instant>,
+}
+
+impl LogThrottle {
+    fn allows(&mut self, now: Instant) -> bool {
+        let is_due = self.logged_at.is_none_or(|last| now - last >= Duration::from_secs(1));
+        if is_due {
+            self.logged_at = Some(now);
+        }
+        is_due
+    }
+}
+
+/// Accepts the connections in the backlog, which the kernel would reset, and closes the listener.
+fn drain_backlog(listener: TcpListener) -> impl Iterator<Item = (TcpStream, SocketAddr)> {
+    // Calls `accept` directly: tokio may not have seen the readiness event yet.
+    let listener = listener.into_std().ok();
+    let accept = move || {
+        let (stream, address) = listener.as_ref()?.accept().ok()?;
+        stream.set_nonblocking(true).ok()?;
+        Some((TcpStream::from_std(stream).ok()?, address))
+    };
+    // Bounded, so that this ends even if clients keep connecting.
+    iter::from_fn(accept).take(CONNECTIONS_MAX)
+}
+
+struct Connections {
+    max: usize,
+    since: Instant,
+    open: Mutex<OpenConnections>,
+    /// One task per connection.
+    tasks: TaskTracker,
+    /// Cancelled when clients are to send no more requests.
+    stop: CancellationToken,
+    /// Cancelled when idle connections are closed.
+    close_idle: CancellationToken,
+    /// Cancelled when all connections are closed.
+    close_all: CancellationToken,
+}
+
+#[derive(Default)]
+struct OpenConnections {
+    next_id: u64,
+    /// A tree, because a hash map would keep the memory of a spike.
+    by_id: BTreeMap<u64, Arc<Connection>>,
+}
+
+impl Connections {
+    /// Starts with no connections. Clients may use three quarters of the files that this process
+    /// may open. The rest is for connections to the backends.
+    fn new(stop: CancellationToken) -> Self {
+        let file_limit = raise_file_limit().unwrap_or(usize::MAX);
+        let max = CONNECTIONS_MAX.min(file_limit / 4 * 3);
+        let close_idle = CancellationToken::new();
+        let close_all = CancellationToken::new();
+        let open = Mutex::default();
+        let tasks = TaskTracker::new();
+        Self { max, since: Instant::now(), open, tasks, stop, close_idle, close_all }
+    }
+
+    /// Spawns a task for a connection, if the limit allows.
+    fn spawn_connection(
+        self: &Arc<Self>,
+        service: &Service,
+        (stream, address): (TcpStream, SocketAddr),
+    ) {
+        let Some(permit) = self.try_admit(address.ip(), self.close_all.child_token()) else {
+            return;
+        };
+        // This fails only if the client has already disconnected, which the connection notices too.
+        stream.set_nodelay(true).ok();
+        let permit = Arc::new(permit);
+        let service = service.clone();
+        let task_permit = Arc::clone(&permit);
+        let service = service_fn(move |mut request: Request<Incoming>| {
+            request.extensions_mut().insert(permit.connection.client);
+            let request = request.map(axum::body::Body::new);
+            Arc::clone(&permit).serve(service.clone().answer(request))
+        });
+        let mut stream = TimeoutStream::new(stream);
+        stream.set_write_timeout(Some(WRITE_TIMEOUT));
+        let stream = TokioIo::new(Box::pin(stream));
+        let close_idle = self.close_idle.clone();
+        self.tasks.spawn(async move {
+            let mut http = http1::Builder::new();
+            // hyper would set a timer for each request. `ConnectionPermit::wait_for_header_timeout`
+            // takes its place.
+            http.header_read_timeout(None::<Duration>).max_buf_size(HEADER_MAX);
+            let mut serving = pin!(http.serve_connection(stream, service));
+            let result = async {
+                tokio::select! {
+                    // Poll the connection first: during shutdown, hyper does not read a pending
+                    // request.
+                    biased;
+                    result = serving.as_mut() => return result,
+                    () = close_idle.cancelled() => serving.as_mut().graceful_shutdown(),
+                }
+                serving.await
+            };
+            tokio::select! {
+                // This comes first. After `close_all`, purchases are abandoned, and their handlers
+                // would reply that the server stops. Without this order, some clients would get
+                // that reply and others none.
+                biased;
+                () = task_permit.connection.close_signal.cancelled() => {}
+                // Client disconnects are normal. The purchase continues in its own task.
+                result = result => if let Err(error) = result {
+                    tracing::debug!(%error, "connection");
+                },
+                () = task_permit.wait_for_header_timeout() => {}
+            }
+        });
+    }
+
+    /// Admits a connection. At the limit, closes the longest-idle one through its `close_signal`
+    /// token. `None` if all are busy and the extra capacity is used up.
+    fn try_admit(
+        self: &Arc<Self>,
+        address: IpAddr,
+        close_signal: CancellationToken,
+    ) -> Option<ConnectionPermit> {
+        let mut open = self.open.lock();
+        if open.by_id.len() >= self.max {
+            open.evict_idle();
+        }
+        let is_overflow = open.by_id.len() >= self.max;
+        if open.by_id.len() >= self.max + OVERFLOW_CONNECTIONS_MAX {
+            return None;
+        }
+        let id = open.next_id;
+        open.next_id += 1;
+        let connection = Arc::new(Connection {
+            client: Client { address, is_overflow },
+            idle_since: AtomicU64::new(self.now()),
+            has_request: AtomicBool::new(false),
+            close_signal,
+        });
+        open.by_id.insert(id, Arc::clone(&connection));
+        Some(ConnectionPermit { id, connection, connections: Arc::clone(self) })
+    }
+
+    fn now(&self) -> u64 {
+        self.since.elapsed().as_micros() as u64
+    }
+}
+
+impl OpenConnections {
+    /// Closes the connection that has been idle for the longest time, if any is idle.
+    fn evict_idle(&mut self) {
+        let idle = self.by_id.iter().map(|(id, it)| (it.idle_since.load(Ordering::Relaxed), *id));
+        let longest_idle = idle.min().filter(|(since, _)| *since != BUSY);
+        if let Some(connection) = longest_idle.and_then(|(_, id)| self.by_id.remove(&id)) {
+            connection.close_signal.cancel();
+        }
+    }
+}
+
+struct Connection {
+    client: Client,
+    /// When the connection became idle, in µs since the server started, or [`BUSY`].
+    idle_since: AtomicU64,
+    /// Whether the client has ever sent the headers of a request.
+    has_request: AtomicBool,
+    /// Cancelled when the connection is evicted, or the drain deadline has passed.
+    close_signal: CancellationToken,
+}
+
+/// A connection's slot, released on drop.
+struct ConnectionPermit {
+    id: u64,
+    connection: Arc<Connection>,
+    connections: Arc<Connections>,
+}
+
+impl ConnectionPermit {
+    /// Resolves when the header timeout is exceeded. It checks every ten seconds, so a client may
+    /// get that much longer.
+    async fn wait_for_header_timeout(&self) {
+        let Connection { idle_since, has_request, .. } = &*self.connection;
+        loop {
+            time::sleep(FIRST_HEADER_TIMEOUT).await;
+            let idle = self.connections.now().saturating_sub(idle_since.load(Ordering::Relaxed));
+            if !has_request.load(Ordering::Relaxed) || idle >= HEADER_TIMEOUT.as_micros() as u64 {
+                return;
+            }
+        }
+    }
+
+    /// Serves one request. The connection is idle again once the response is sent.
+    fn serve<B: Body>(
+        self: Arc<Self>,
+        response: impl Future<Output = Response<B>>,
+    ) -> impl Future<Output = Result<Response<GuardedBody<B>>, Infallible>> {
+        let Connection { idle_since, has_request, .. } = &*self.connection;
+        has_request.store(true, Ordering::Relaxed);
+        idle_since.store(BUSY, Ordering::Relaxed);
+        let guard = RequestGuard(self);
+        // An async function would store `response` twice, as argument and as awaited future. That
+        // costs memory for every connection, and a copy for every request.
+        response.map(|mut response| {
+            let headers = response.headers_mut();
+            let (keep_alive, timeout) = KEEP_ALIVE;
+            if guard.0.connections.stop.is_cancelled() {
+                headers.insert(CONNECTION, HeaderValue::from_static("close"));
+            }
+            if headers.get(CONNECTION).is_some_and(|value| value == "close") {
+                // A response that the supervisor made has the header already.
+                headers.remove(keep_alive);
+            } else {
+                headers.insert(keep_alive, timeout);
+            }
+            Ok(response.map(|body| GuardedBody {
+                is_empty: body.is_end_stream(),
+                body,
+                _guard: guard,
+            }))
+        })
+    }
+}
+
+/// Marks the connection as busy until it is dropped.
+struct RequestGuard(Arc<ConnectionPermit>);
+
+impl Drop for RequestGuard {
+    fn drop(&mut self) {
+        let ConnectionPermit { connection, connections, .. } = &*self.0;
+        connection.idle_since.store(connections.now(), Ordering::Relaxed);
+    }
+}
+
+impl Drop for ConnectionPermit {
+    fn drop(&mut self) {
+        self.connections.open.lock().by_id.remove(&self.id);
+    }
+}
+
+/// The body of a reply. The connection is busy until hyper drops it.
+struct GuardedBody<B> {
+    body: B,
+    is_empty: bool,
+    _guard: RequestGuard,
+}
+
+impl<B: Body + Unpin> Body for GuardedBody<B> {
+    type Data = B::Data;
+    type Error = B::Error;
+
+    fn poll_frame(
+        mut self: Pin<&mut Self>,
+        cx: &mut Context<'_>,
+    ) -> Poll<Option<Result<Frame<B::Data>, B::Error>>> {
+        Pin::new(&mut self.body).poll_frame(cx)
+    }
+
+    /// Never reports the last chunk. hyper would drop the body as soon as it has that chunk, and a
+    /// slow client may take minutes to read a long one.
+    fn is_end_stream(&self) -> bool {
+        self.is_empty
+    }
+
+    fn size_hint(&self) -> SizeHint {
+        self.body.size_hint()
+    }
+}
+
+/// The open file limit, after raising it as far as needed and allowed: shells set it to about a
+/// thousand.
+fn raise_file_limit() -> Option<usize> {
+    let (soft_limit, hard_limit) = getrlimit(Resource::RLIMIT_NOFILE).ok()?;
+    let target = soft_limit.max(hard_limit.min(2 * CONNECTIONS_MAX as u64));
+    let is_raised = setrlimit(Resource::RLIMIT_NOFILE, target, hard_limit).is_ok();
+    usize::try_from(if is_raised { target } else { soft_limit }).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::net::Ipv4Addr;
+
+    use http_body_util::BodyExt;
+
+    use super::*;
+
+    #[test]
+    fn accept_errors_are_logged_once_a_second() {
+        let start = Instant::now();
+        let mut throttle = LogThrottle::default();
+        let logged = (0..250).filter(|error| throttle.allows(start + ACCEPT_BACKOFF * *error));
+        assert_eq!(logged.collect::<Vec<u32>>(), [0, 100, 200]);
+    }
+
+    #[test]
+    fn keep_alive_announces_the_idle_timeout() {
+        let (_, announced) = KEEP_ALIVE;
+        assert_eq!(announced, format!("timeout={}", HEADER_TIMEOUT.as_secs()));
+    }
+
+    /// A connection becomes evictable only after its response is sent.
+    #[tokio::test]
+    async fn served_connection_can_be_evicted() {
+        let connections = Connections::new(CancellationToken::new());
+        let connections = Arc::new(Connections { max: 1, ..connections });
+        let address = Ipv4Addr::LOCALHOST.into();
+        let try_admit =
+            || Arc::new(connections.try_admit(address, CancellationToken::new()).unwrap());
+        let first = try_admit();
+        let response = Arc::clone(&first).serve(async { Response::new("sold".to_owned()) }).await;
+        let mut body = response.unwrap().into_body();
+        assert!(body.frame().await.is_some());
+        assert!(!body.is_end_stream(), "hyper would drop it before it was sent");
+        drop(try_admit());
+        assert!(!first.connection.close_signal.is_cancelled());
+        drop(body);
+        drop(try_admit());
+        assert!(first.connection.close_signal.is_cancelled());
+    }
+}

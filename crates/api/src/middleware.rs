@@ -1,0 +1,4 @@
+//! Middleware: security checks and request metrics.
+
+pub mod metrics;
+pub mod security;

@@ -1,0 +1,90 @@
+//! HTTP metrics: request duration, purchases in flight and load shedding. They are here because
+//! only `http/` knows the routes and status codes.
+
+use std::{
+    collections::HashMap,
+    sync::{
+        Arc,
+        atomic::{AtomicBool, Ordering},
+    },
+};
+
+use enum_map::{Enum, EnumMap};
+use metrics::{Counter, Gauge, Histogram, Label};
+use parking_lot::RwLock;
+use strum::IntoStaticStr;
+use tokio::time::Duration;
+
+use crate::middleware::security::MUTATING_ROUTES;
+use locklab_shop::measure::{definitions as def, exporter::Exporter};
+
+/// Why a purchase was shed: rejected or aborted.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, IntoStaticStr)]
+#[strum(serialize_all = "snake_case")]
+pub enum Shed {
+    Overload,
+    Draining,
+    QueueFull,
+    #[strum(serialize = "forsaken")]
+    Abandoned,
+}
+
+type ResponseKey = (&'static str, &'static str, u16);
+
+pub struct HttpMetrics {
+    exporter: Arc<Exporter>,
+    /// How long requests took. There are few keys, because there are few routes and statuses.
+    responses: RwLock<HashMap<ResponseKey, Histogram>>,
+    pub in_flight: Gauge,
+    /// Whether a state-changing request has completed since the last check.
+    had_mutations: AtomicBool,
+    /// Purchases that were rejected or aborted.
+    pub shed: EnumMap<Shed, Counter>,
+}
+
+impl HttpMetrics {
+    pub fn new(exporter: Arc<Exporter>) -> Self {
+        Self {
+            responses: RwLock::default(),
+            had_mutations: AtomicBool::default(),
+            in_flight: def::REQUESTS_IN_FLIGHT.gauge(exporter.registry(), &[]),
+            shed: def::REQUESTS_SHED.counters(exporter.registry(), &[], "reason"),
+            exporter,
+        }
+    }
+
+    /// The histogram for a response, created at 0 on first use.
+    pub fn histogram(&self, method: &'static str, route: &'static str, status: u16) -> Histogram {
+        let register = || {
+            let labels = vec![
+                Label::new("http_request_method", method),
+                Label::new("http_route", route),
+                Label::new("http_response_status_code", status.to_string()),
+            ];
+            def::HTTP_REQUEST_DURATION.histogram_labelled(self.exporter.registry(), labels)
+        };
+        self.responses.write().entry((method, route, status)).or_insert_with(register).clone()
+    }
+
+    /// Whether a request that may change something has ended since the last call.
+    pub fn had_mutations(&self) -> bool {
+        self.had_mutations.swap(false, Ordering::Relaxed)
+    }
+
+    /// Records a request's latency, until the response or the client's disconnect.
+    pub fn response(
+        &self,
+        method: &'static str,
+        route: &'static str,
+        status: u16,
+        elapsed: Duration,
+    ) {
+        if MUTATING_ROUTES.contains(&route) {
+            self.had_mutations.store(true, Ordering::Relaxed);
+        }
+        if let Some(histogram) = self.responses.read().get(&(method, route, status)) {
+            return histogram.record(elapsed);
+        }
+        self.histogram(method, route, status).record(elapsed);
+    }
+}

@@ -1,0 +1,350 @@
+//! `/purchase`: parses a request into an order, runs it in its own task, and builds the response
+//! from the receipt.
+
+mod cart_items;
+mod lock_params;
+pub mod response;
+
+use std::{collections::BTreeMap, str::FromStr, sync::Arc};
+
+use axum::{
+    body::Body,
+    extract::State,
+    http::{HeaderMap, HeaderName, HeaderValue, Request},
+    response::{IntoResponse, Response},
+};
+use opentelemetry_http::HeaderExtractor;
+use tokio::task::JoinHandle;
+use tokio_util::sync::DropGuard;
+use tracing::Instrument;
+use utoipa::{
+    IntoParams,
+    openapi::{
+        ObjectBuilder, Required,
+        path::{self, ParameterBuilder, ParameterIn},
+        schema::Type,
+    },
+};
+
+use self::{
+    cart_items::{check_cart, take_items},
+    lock_params::{extensions, retry_options, ttl},
+    response::{PurchaseReply, server_timing, status},
+};
+use crate::{
+    limits::in_flight::ClientGuard,
+    middleware::{metrics::Shed, security::require_admin},
+    request::{
+        client::Client,
+        param_table::{
+            BASE, BODY, CAP, DELAY, EXTENSIONS, FAULT, ITEMS, LOCK, MAX_RETRIES, ORDER, PRODUCT,
+            QUANTITY, RETRY, STRICT, TTL, WAIT, parameters,
+        },
+        param_types::{Input, Quantity},
+        params::Fields,
+    },
+    response::{json::Json, problem::Problem},
+    state::ApiState,
+};
+use locklab_locks::{
+    fault::{Fault, Faults},
+    measure::GaugeGuard,
+    token::OwnerToken,
+};
+use locklab_shop::{
+    order::{
+        Order,
+        receipt::{Failure, Receipt},
+        span,
+    },
+    outcome::Outcome,
+    product::Product,
+    run_id::{RUN_ID_PATTERN, RUN_ID_VALID},
+    stock::idempotency::{IdempotencyKey, KEY_MAX, KEY_VALID},
+    strategy::StrategyId,
+};
+
+/// The header that makes a purchase safe to retry.
+const IDEMPOTENCY_KEY: &str = "Idempotency-Key";
+const RUN_ID: &str = "X-Run-Id";
+/// The `Server-Timing` header. A static `HeaderName` avoids an allocation per response.
+const SERVER_TIMING: HeaderName = HeaderName::from_static("server-timing");
+
+parameters! {
+    PurchaseParameters:
+        PRODUCT, QUANTITY, ITEMS, ORDER, LOCK, DELAY, TTL, EXTENSIONS, RETRY, MAX_RETRIES, WAIT,
+        BASE, CAP, FAULT, STRICT
+}
+
+pub struct PurchaseHeaders;
+
+impl IntoParams for PurchaseHeaders {
+    fn into_params(_: impl Fn() -> Option<ParameterIn>) -> Vec<path::Parameter> {
+        let header = |name: &str, description: String, schema: ObjectBuilder| {
+            ParameterBuilder::new()
+                .name(name)
+                .parameter_in(ParameterIn::Header)
+                .required(Required::False)
+                .description(Some(description))
+                .schema(Some(schema.schema_type(Type::String)))
+                .build()
+        };
+        let key = header(
+            IDEMPOTENCY_KEY,
+            format!(
+                "Makes retries safe. A later request with the same key returns the original result \
+                 and sells nothing. A result is kept for up to an hour, or until the product is \
+                 reset. Responses with status 429 or 5xx are not kept. A key applies to one \
+                 product in one data store, so retry with the same `lock` value. For a cart, the \
+                 key applies to the product whose name sorts first. A key consists of {KEY_VALID}."
+            ),
+            ObjectBuilder::new().max_length(Some(KEY_MAX + 2)),
+        );
+        let run_id = header(
+            RUN_ID,
+            format!(
+                "An ID that identifies your load test in logs, traces and the history. It consists \
+                 of {RUN_ID_VALID}."
+            ),
+            ObjectBuilder::new().pattern(Some(RUN_ID_PATTERN)),
+        );
+        vec![key, run_id]
+    }
+}
+
+/// Buys units of a product.
+///
+/// A completed purchase attempt returns 200, even if nothing was sold. With `strict=true`, the
+/// status depends on the outcome.
+#[utoipa::path(
+    post,
+    path = "/purchase",
+    tag = "shop",
+    params(PurchaseParameters, PurchaseHeaders),
+    request_body(content = PurchaseParameters, description = BODY),
+    responses(PurchaseReply),
+    security((), ("admin" = []))
+)]
+pub async fn purchase(
+    State(app): State<Arc<ApiState>>,
+    request: Request<Body>,
+) -> Result<Response, Problem> {
+    let in_flight = spawn_purchase(&app, request).await?;
+    in_flight.purchase.await.unwrap_or_else(|error| {
+        if error.is_cancelled() {
+            return Err(Problem::draining("the server shut down during the purchase"));
+        }
+        let lock = in_flight.strategy.row().name;
+        tracing::error!(%error, lock, product = %in_flight.product, "purchase task panicked");
+        app.shop.metrics().strategies[in_flight.strategy].purchases[Outcome::Error].increment(1);
+        Err(Problem::internal("the purchase failed; see the server log"))
+    })
+}
+
+/// Buys units of a product. This route accepts GET so that you can paste its URL into a browser.
+#[utoipa::path(
+    get,
+    path = "/purchase",
+    tag = "shop",
+    params(PurchaseParameters, PurchaseHeaders),
+    responses(PurchaseReply),
+    security((), ("admin" = []))
+)]
+pub async fn purchase_by_url(
+    state: State<Arc<ApiState>>,
+    request: Request<Body>,
+) -> Result<Response, Problem> {
+    purchase(state, request).await
+}
+
+/// The handler's view of a purchase in flight. It is dropped if the client disconnects, which
+/// cancels a purchase that is still waiting for its lock.
+struct InFlightPurchase {
+    strategy: StrategyId,
+    product: Product,
+    purchase: JoinHandle<Result<Response, Problem>>,
+    _client_guards: (DropGuard, ClientGuard),
+}
+
+/// Spawns the purchase, so that dropping the handler cannot interrupt its critical section. The
+/// request is not retained, because thousands of purchases may wait for a lock.
+async fn spawn_purchase(
+    app: &Arc<ApiState>,
+    request: Request<Body>,
+) -> Result<InFlightPurchase, Problem> {
+    let (parts, body) = request.into_parts();
+    let mut fields = Fields::read(&parts, body, PurchaseParameters::ALL).await?;
+    let headers = &parts.headers;
+    let mut purchase_request = PurchaseRequest::read(app, headers, &mut fields)?;
+    let idempotency_key: Option<IdempotencyKey> = header(headers, IDEMPOTENCY_KEY, KEY_VALID)?;
+    if app.draining.is_cancelled() {
+        app.http.shed[Shed::Draining].increment(1);
+        return Err(Problem::draining("the server is shutting down; try another instance"));
+    }
+    let address = parts.extensions.get::<Client>().map(|client| client.address);
+    let Some(permit) = app.limiter.take(address) else {
+        app.http.shed[Shed::Overload].increment(1);
+        return Err(Problem::overload("too many purchases in flight; retry later"));
+    };
+    let method = parts.method.as_str();
+    let parent = span::parent(&HeaderExtractor(headers));
+    let span = span::purchase(&purchase_request.order, method, parent);
+    let strategy = purchase_request.order.strategy;
+    let client_guard = permit.awaited();
+    let product = purchase_request.order.items[0].product.clone();
+    let cancel_guard = purchase_request.order.patience.gone.clone().drop_guard();
+    let task_app = Arc::clone(app);
+    let in_flight = GaugeGuard::one(app.http.in_flight.clone());
+    let span_guard = span::Unanswered;
+    let purchase = async move {
+        let receipt = match idempotency_key {
+            Some(idempotency_key) => {
+                task_app
+                    .shop
+                    .purchase_idempotent(&mut purchase_request.order, idempotency_key)
+                    .await
+            }
+            None => task_app.shop.purchase(&purchase_request.order).await,
+        };
+        task_app.log.note(&purchase_request.order, &receipt);
+        span::end(&receipt);
+        drop((in_flight, permit));
+        let reply = purchase_request.reply(&task_app, receipt);
+        match &reply {
+            Ok(response) => span_guard.answer(response.status().as_u16(), ""),
+            Err(problem) => span_guard.answer(problem.status().as_u16(), &problem.detail),
+        }
+        reply
+    };
+    let purchase = app.purchases.spawn(purchase.instrument(span));
+    client_guard.set_abort_handle(purchase.abort_handle());
+    Ok(InFlightPurchase {
+        strategy,
+        product,
+        purchase,
+        _client_guards: (cancel_guard, client_guard),
+    })
+}
+
+/// A parsed purchase request.
+struct PurchaseRequest {
+    order: Order,
+    is_cart: bool,
+    strict: bool,
+    /// The durations that were given without a unit, each with the unit that was assumed.
+    understood: Option<BTreeMap<&'static str, String>>,
+}
+
+impl PurchaseRequest {
+    fn read(app: &ApiState, headers: &HeaderMap, fields: &mut Fields) -> Result<Self, Problem> {
+        let understood = understood(fields);
+        let strategy = fields.take_or_default(&LOCK)?;
+        // The only null that is not absent: `JSON.stringify` turns NaN into null, and a failed
+        // calculation must not buy one unit.
+        if fields.is_null(&QUANTITY) && !fields.has(&ITEMS) {
+            let detail = "parameter \"quantity\" is null; send a number, or leave it out";
+            return Err(Problem::invalid(QUANTITY.name, detail, Quantity::valid()));
+        }
+        let (items, is_cart) = take_items(fields, strategy)?;
+        check_cart(&items, strategy, &app.backends)?;
+        let order = Order {
+            id: OwnerToken::random(),
+            items,
+            key: None,
+            run_id: header(headers, RUN_ID, RUN_ID_VALID)?,
+            strategy,
+            elsewhere: None,
+            delay: fields.take_or_default(&DELAY)?.0,
+            ttl: ttl(fields, app, strategy)?,
+            extensions: extensions(fields, strategy)?,
+            patience: retry_options(fields)?,
+            faults: faults(fields, app, headers, strategy)?,
+        };
+        let strict = fields.take_or_default(&STRICT)?;
+        Ok(Self { order, is_cart, strict, understood })
+    }
+
+    /// Builds the response from the order's receipt.
+    fn reply(self, app: &ApiState, receipt: Receipt) -> Result<Response, Problem> {
+        let status = status(receipt.outcome, self.strict);
+        let is_shed = matches!(receipt.failure, Some(Failure::QueueFull(_)));
+        if is_shed {
+            app.http.shed[Shed::QueueFull].increment(1);
+        }
+        if is_shed || status.is_server_error() {
+            let problem = Problem::failed_purchase(self.order.strategy, &receipt);
+            let is_configured = app.backends.has(self.order.strategy.row());
+            return Err(if is_configured { problem } else { problem.permanent() });
+        }
+        let is_replayed = receipt.repeated;
+        let timing = server_timing(&receipt);
+        let mut reply = PurchaseReply::new(&self.order, self.is_cart, receipt);
+        reply.understood = self.understood;
+        let mut response = (status, Json(reply)).into_response();
+        if is_replayed {
+            let replayed = HeaderValue::from_static("true");
+            response.headers_mut().insert("idempotency-replayed", replayed);
+        }
+        if let Some(timing) = timing {
+            response.headers_mut().insert(SERVER_TIMING, timing);
+        }
+        Ok(response)
+    }
+}
+
+/// The durations that were given without a unit, each with the unit that was assumed.
+fn understood(fields: &Fields) -> Option<BTreeMap<&'static str, String>> {
+    let names = [DELAY.name, TTL.name, WAIT.name, BASE.name, CAP.name];
+    let assumed_units = names.into_iter().filter_map(|name| {
+        let unit = if name == DELAY.name { "us" } else { "ms" };
+        Some((name, format!("{}{unit}", fields.bare(name)?)))
+    });
+    Some(assumed_units.collect()).filter(|assumed_units: &BTreeMap<_, _>| !assumed_units.is_empty())
+}
+
+/// The requested faults. Rejects them if the client is not an admin, or if the strategy lacks the
+/// step.
+fn faults(
+    fields: &mut Fields,
+    app: &ApiState,
+    headers: &HeaderMap,
+    strategy: StrategyId,
+) -> Result<Faults, Problem> {
+    let faults: Vec<Fault> = fields.take_all(&FAULT)?;
+    if !faults.is_empty() {
+        require_admin(app.admin_token.as_deref(), headers)?;
+    }
+    let row = strategy.row();
+    if let Some(fault) = faults.iter().find(|fault| !row.steps.contains(&fault.step)) {
+        let steps: Vec<&str> = row.steps.iter().map(|step| step.name()).collect();
+        let name = row.name;
+        let step = fault.step.name();
+        let steps = steps.join(", ");
+        let valid = format!("a fault at one of these steps: {steps}");
+        let detail = format!(
+            "lock={name} has no step named {step:?}. Inject the fault at one of these steps: \
+             {steps}"
+        );
+        return Err(Problem::invalid(FAULT.name, detail, valid));
+    }
+    Ok(Faults::new(faults, Arc::clone(&app.faults)))
+}
+
+/// The value of a header, if the request has it. Rejects a value that is not valid, and a repeated
+/// header.
+fn header<T: FromStr>(
+    headers: &HeaderMap,
+    name: &'static str,
+    valid: &str,
+) -> Result<Option<T>, Problem> {
+    let mut values = headers.get_all(name).iter();
+    let Some(value) = values.next() else { return Ok(None) };
+    if values.next().is_some() {
+        let detail = format!("the {name} header is given more than once. Send it only once");
+        return Err(Problem::invalid(name, detail, "one value"));
+    }
+    let parsed = value.to_str().ok().and_then(|text| text.trim().parse().ok());
+    parsed.map(Some).ok_or_else(|| {
+        Problem::invalid(name, format!("the {name} header is invalid. Expected {valid}"), valid)
+    })
+}

@@ -1,0 +1,97 @@
+//! Parses and validates the lock parameters of a purchase: TTL, lease extensions and retry options.
+
+use tokio::time::Duration;
+
+use crate::{
+    request::{
+        param_table::{BASE, CAP, EXTENSIONS, MAX_RETRIES, RETRY, TTL, WAIT},
+        param_types::EXTENSIONS_MAX,
+        params::Fields,
+    },
+    response::problem::Problem,
+    state::ApiState,
+};
+use locklab_locks::wait::RetryOptions;
+use locklab_shop::strategy::StrategyId;
+
+/// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy.
+pub fn ttl(fields: &mut Fields, app: &ApiState, strategy: StrategyId) -> Result<Duration, Problem> {
+    let ttl = fields.take_or_default(&TTL)?.0;
+    let name = strategy.row().name;
+    if let Some(max) = app.backends.ttl_max(strategy.row()).filter(|max| ttl > *max) {
+        let max = max.as_millis();
+        let detail = format!(
+            "with lock={name}, the ttl cannot exceed the server's --redlock-restart-delay. Send a \
+             ttl of at most {max} ms"
+        );
+        let valid = format!("at most {max} ms with lock={name}");
+        return Err(Problem::invalid(TTL.name, detail, valid));
+    }
+    if let Some((min, reason)) = strategy.row().ttl_min().filter(|(min, _)| ttl < *min) {
+        let min = min.as_millis();
+        let detail = format!(
+            "the ttl is too short for lock={name}, which {reason}. Send a ttl of at least {min} ms"
+        );
+        let valid = format!("at least {min} ms with lock={name}");
+        return Err(Problem::invalid(TTL.name, detail, valid));
+    }
+    Ok(ttl)
+}
+
+/// How often leases may be extended. Rejects extensions if the strategy cannot extend leases.
+pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Problem> {
+    let extensions = fields.take_or_default(&EXTENSIONS)?.0;
+    if extensions == 0 || strategy.row().extends_leases {
+        return Ok(extensions);
+    }
+    let extending = StrategyId::all().map(StrategyId::row).filter(|row| row.extends_leases);
+    let extending: Vec<&str> = extending.map(|row| row.name).collect();
+    let name = strategy.row().name;
+    let extending = extending.join(", ");
+    let valid = format!("0 with lock={name}, or up to {EXTENSIONS_MAX} with lock={extending}");
+    let detail = format!(
+        "lock={name} does not support the extensions parameter. Remove extensions={extensions}, or \
+         use lock={extending}"
+    );
+    Err(Problem::invalid(EXTENSIONS.name, detail, valid))
+}
+
+/// The retry policy, backoff and timeout for acquiring the lock.
+pub fn retry_options(fields: &mut Fields) -> Result<RetryOptions, Problem> {
+    Ok(RetryOptions {
+        policy: fields.take_or_default(&RETRY)?,
+        base: fields.take_or_default(&BASE)?.0,
+        cap: fields.take_or_default(&CAP)?.0,
+        max_retries: fields.take_or_default(&MAX_RETRIES)?.0,
+        wait: fields.take_or_default(&WAIT)?.0,
+        ..RetryOptions::default()
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use locklab_locks::wait::RetryPolicy;
+
+    use super::*;
+
+    #[test]
+    fn retry_defaults_are_those_of_the_library() {
+        let options = retry_options(&mut Fields::default()).unwrap();
+        let defaults = RetryOptions { seed: options.seed, ..RetryOptions::default() };
+        assert_eq!(format!("{options:?}"), format!("{defaults:?}"));
+    }
+
+    #[test]
+    fn retry_parameters_set_the_retry_options() {
+        let query = "retry=jitter&base=1ms&cap=2ms&max_retries=3&wait=4ms";
+        let mut fields = Fields::query(
+            Some(query),
+            const { &[&RETRY.any, &BASE.any, &CAP.any, &MAX_RETRIES.any, &WAIT.any] },
+        )
+        .unwrap();
+        let RetryOptions { policy, base, cap, max_retries, wait, .. } =
+            retry_options(&mut fields).unwrap();
+        let times = [base, cap, wait].map(|time| time.as_millis());
+        assert_eq!((policy, max_retries, times), (RetryPolicy::Jitter, 3, [1, 2, 4]));
+    }
+}

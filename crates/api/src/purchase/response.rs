@@ -1,0 +1,219 @@
+//! The response to a purchase: JSON body, status code and `Server-Timing` header.
+
+use std::{collections::BTreeMap, sync::LazyLock};
+
+use axum::http::{HeaderValue, StatusCode};
+use serde::Serialize;
+use utoipa::{IntoResponses, ToSchema};
+
+use crate::response::problem::{Responses, describe_responses};
+use locklab_locks::lock::Votes;
+use locklab_shop::{
+    measure::clock::millis,
+    order::{Order, receipt::Receipt},
+    outcome::Outcome,
+    stock::ledger::ItemResult,
+};
+
+/// The process id, cached to avoid a system call per response.
+static PROCESS_ID: LazyLock<u32> = LazyLock::new(std::process::id);
+
+/// The result of a purchase.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct PurchaseReply {
+    /// Whether the units were sold.
+    success: bool,
+    /// The ID of the process that served the request.
+    process_id: u32,
+    /// Whether the lock was acquired. It is always true for strategies that use no lock, such as
+    /// `none` and `atomic`.
+    lock_acquired: bool,
+    /// The stock that the purchase read, or −1 if it read none. For a cart, this is −1, and `items`
+    /// has the stock of each product.
+    stock_before: i64,
+    /// The stock after the purchase, or −1 if the stock was never read. For a cart, this is always
+    /// −1.
+    stock_after: i64,
+    /// Total time in milliseconds, including the lock release.
+    duration_ms: f64,
+    /// Why nothing was sold; null on success.
+    error: Option<String>,
+    /// The outcome of the purchase.
+    outcome: Outcome,
+    /// The name of the strategy.
+    lock: &'static str,
+    /// The order ID; null if nothing was sold.
+    order_id: Option<String>,
+    /// How many times the request retried acquiring the lock. If the strategy uses no lock, this
+    /// counts retries of the sale.
+    retries: u32,
+    /// Time spent waiting for the lock, in milliseconds, whether or not it was acquired.
+    wait_ms: f64,
+    /// How long the lock was held, in milliseconds, including the time to release it. It is 0 if no
+    /// lock was held.
+    hold_ms: f64,
+    /// The fencing token of the lease. It is null for a cart, and for strategies without fencing
+    /// tokens.
+    fencing_token: Option<u64>,
+    /// Whether a lock expired before the purchase finished. It is null if the response was replayed
+    /// for a repeated `Idempotency-Key`.
+    ttl_violated: Option<bool>,
+    /// How the nodes voted in the last attempt to acquire a quorum lock, such as `redlock`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    votes: Option<Votes>,
+    /// Why the purchase continued without its lock. Only a strategy that also protects the stock in
+    /// the database, such as `layered`, can continue.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    degraded: Option<String>,
+    /// The number of lease extensions, if the request allowed any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    extensions: Option<u32>,
+    /// How the server interpreted each duration that was sent without a unit, such as
+    /// `{"delay":"100us"}`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub understood: Option<BTreeMap<&'static str, String>>,
+    /// The items of a cart, in the order in which they are locked.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    items: Option<Vec<ItemReply>>,
+}
+
+/// The result for one item of a cart.
+#[derive(Debug, Serialize, ToSchema)]
+pub struct ItemReply {
+    /// The product.
+    product_id: String,
+    /// The number of units requested.
+    quantity: u32,
+    /// The stock that was read; −1 if it was not read.
+    stock_before: i64,
+    /// The stock after the purchase; −1 if the stock was never read.
+    stock_after: i64,
+    /// The fencing token of the lease; null for strategies without fencing tokens.
+    fencing_token: Option<u64>,
+}
+
+impl IntoResponses for PurchaseReply {
+    fn responses() -> Responses {
+        let outcomes = [
+            (200, "The attempt completed; see `outcome`"),
+            (409, "The outcome is `sold_out` or `conflict`, and `strict` is true"),
+            (412, "The outcome is `fenced` or `lost`, and `strict` is true"),
+            (423, "The outcome is `busy`, and `strict` is true"),
+        ];
+        let problems = [400, 401, 404, 408, 409, 413, 415, 422, 429, 500, 503];
+        describe_responses::<Self>(&outcomes, &problems)
+    }
+}
+
+impl PurchaseReply {
+    /// Builds the response from an order's receipt.
+    pub fn new(order: &Order, is_cart: bool, receipt: Receipt) -> Self {
+        let single = if is_cart { ItemResult::default() } else { receipt.line() };
+        let (stock_before, stock_after) = single.told();
+        let items = order.items.iter().zip(&receipt.lines).map(|(item, line)| {
+            let (stock_before, stock_after) = line.told();
+            ItemReply {
+                product_id: item.product.to_string(),
+                quantity: item.quantity,
+                stock_before,
+                stock_after,
+                fencing_token: line.fencing_token,
+            }
+        });
+        Self {
+            success: receipt.outcome == Outcome::Sold,
+            process_id: *PROCESS_ID,
+            lock_acquired: receipt.lock_acquired,
+            stock_before,
+            stock_after,
+            duration_ms: millis(receipt.duration),
+            error: receipt.error(),
+            outcome: receipt.outcome,
+            lock: order.strategy.row().name,
+            order_id: receipt.order_id,
+            retries: receipt.retries,
+            wait_ms: millis(receipt.wait),
+            hold_ms: millis(receipt.hold),
+            fencing_token: single.fencing_token,
+            ttl_violated: (!receipt.repeated).then_some(receipt.violation.is_some()),
+            votes: receipt.votes,
+            degraded: receipt.degraded,
+            extensions: (order.extensions > 0).then_some(receipt.renewals),
+            understood: None,
+            items: is_cart.then(|| items.collect()),
+        }
+    }
+}
+
+/// The HTTP status for an outcome. Without `strict`, only failures of servers are errors.
+pub fn status(outcome: Outcome, strict: bool) -> StatusCode {
+    match outcome {
+        Outcome::Unavailable => StatusCode::SERVICE_UNAVAILABLE,
+        Outcome::Error => StatusCode::INTERNAL_SERVER_ERROR,
+        _ if !strict => StatusCode::OK,
+        Outcome::Sold => StatusCode::OK,
+        Outcome::SoldOut | Outcome::Conflict => StatusCode::CONFLICT,
+        Outcome::Busy => StatusCode::LOCKED,
+        Outcome::Fenced | Outcome::Lost => StatusCode::PRECONDITION_FAILED,
+    }
+}
+
+/// The `Server-Timing` header: time spent in lock wait, work, injected pauses and backend calls.
+pub fn server_timing(receipt: &Receipt) -> Option<HeaderValue> {
+    let Receipt { wait, work, paused, duration, .. } = *receipt;
+    let backend = duration.saturating_sub(wait + work + paused);
+    let mut timing = Vec::with_capacity(96);
+    for (label, elapsed) in [
+        ("wait;dur=", wait),
+        (", work;dur=", work),
+        (", fault;dur=", paused),
+        (", backend;dur=", backend),
+    ] {
+        timing.extend_from_slice(label.as_bytes());
+        // serde_json formats numbers several times faster than `format!`, but writes 5 as 5.0.
+        serde_json::to_writer(&mut timing, &millis(elapsed)).ok()?;
+        if timing.ends_with(b".0") {
+            timing.truncate(timing.len() - 2);
+        }
+    }
+    HeaderValue::try_from(timing).ok()
+}
+
+#[cfg(test)]
+mod tests {
+    use tokio::time::Duration;
+
+    use super::*;
+
+    #[test]
+    fn server_timing_is_in_milliseconds() {
+        let wait = Duration::from_micros(1_020);
+        let work = Duration::from_millis(50);
+        let receipt =
+            Receipt { wait, work, duration: Duration::from_micros(51_021), ..Receipt::default() };
+        let timing = server_timing(&receipt).unwrap();
+        assert_eq!(timing, "wait;dur=1.02, work;dur=50, fault;dur=0, backend;dur=0.001");
+    }
+
+    #[test]
+    fn only_strict_maps_outcomes_to_statuses() {
+        for (outcome, plain, strict) in [
+            (Outcome::Sold, 200, 200),
+            (Outcome::SoldOut, 200, 409),
+            (Outcome::Busy, 200, 423),
+            (Outcome::Fenced, 200, 412),
+            (Outcome::Lost, 200, 412),
+            (Outcome::Conflict, 200, 409),
+            (Outcome::Unavailable, 503, 503),
+            (Outcome::Error, 500, 500),
+        ] {
+            assert_eq!(status(outcome, false), plain, "{outcome:?}");
+            assert_eq!(status(outcome, true), strict, "{outcome:?}");
+        }
+    }
+}

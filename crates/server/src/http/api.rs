@@ -1,0 +1,4 @@
+//! The JSON routes that also have a page, or describe the server. The others are in [`locklab_api`].
+
+pub(super) mod lock_holders;
+pub(super) mod status;

@@ -1,0 +1,426 @@
+//! `/live`: a dashboard with charts and tables of the last five minutes.
+
+mod event_list;
+mod time_axis;
+
+use std::sync::Arc;
+
+use axum::{
+    extract::State,
+    http::{HeaderMap, StatusCode},
+};
+use maud::{Markup, html};
+use strum::VariantArray;
+
+use self::time_axis::{Step, TimeAxis};
+use crate::http::{
+    multi_process::Fleet,
+    state::App,
+    ui::{
+        self, Page, alerts,
+        live_data::{
+            View,
+            alert_rules::{Alert, Severity, firing_alerts},
+            time_series::{SPAN, TimeSeriesStore},
+        },
+        process_table,
+    },
+};
+use locklab_api::{
+    middleware::security::require_admin,
+    response::problem::Problem,
+    scrape::{Buckets, Counts},
+};
+use locklab_report::{
+    picture::{Curve, TimeSeries},
+    summary::short,
+    svg,
+};
+use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+
+/// How many of the latest samples give the current throughput.
+const RATE_SAMPLES: usize = 3;
+/// The width of a chart in pixels. It fits a phone, or a third of a wide screen.
+const CHART_WIDTH: i32 = 356;
+/// Marks an event in the charts.
+const MARK: char = '▼';
+
+/// Shows the metrics of the last five minutes.
+#[utoipa::path(
+    get,
+    path = "/live",
+    tag = "pages",
+    responses((status = 200, description = "A page", body = String, content_type = "text/html"))
+)]
+pub async fn live(State(app): State<Arc<App>>) -> Page {
+    let shared_app = Arc::clone(&app);
+    let render = move || {
+        let series_store = shared_app.live.series_store.lock().clone();
+        render_page(
+            &series_store,
+            &shared_app.fleet,
+            &alerts::active(&shared_app.backends, &series_store),
+        )
+    };
+    let page_body = app.live.open(View::Live, render).await;
+    let main = html! {
+        p.lead {
+            "Up to five minutes of metrics from " (process_table::scope_label(&app.fleet))
+            ". The charts skip idle periods, at the dotted lines, and widen short runs. "
+            (ui::request_button(&["live/clear"], "Clear"))
+        }
+        div.live data-stream="/events?page=live" {
+            // The stylesheet hides this panel once there is traffic.
+            section.panel.no-traffic {
+                h2 { "No traffic yet" }
+                p {
+                    a href="/" { "Run a race" } ", follow the "
+                    a href="/docs/watching.md" { "ten-minute demo" } ", or start a "
+                    a href="/docs/load-tests.md" { "load test" } " from the Locklab repository:"
+                }
+                (ui::copyable(&html! {
+                    "k6 run -e BASE_URL=" (ui::address()) " load-tests/high-load-test.js"
+                }))
+            }
+            (page_body)
+        }
+        p.note {
+            "Some demo races run their buyers in child processes, for example to pause or kill \
+             them. This page does not count purchases from child processes. You can find their \
+             audit results on the "
+            a href="/products" { "Products" } " page."
+        }
+    };
+    Page { is_pending: true, ..Page::new("/live", "Live", main) }
+}
+
+/// Clears the charts, events and alerts of the live pages for all viewers. Products and `/metrics`
+/// do not change.
+#[utoipa::path(
+    post,
+    path = "/live/clear",
+    tag = "pages",
+    responses((status = 204, description = "The pages were cleared")),
+    security((), ("admin" = []))
+)]
+pub async fn clear_live(
+    State(app): State<Arc<App>>,
+    headers: HeaderMap,
+) -> Result<StatusCode, Problem> {
+    require_admin(app.admin_token.as_deref(), &headers)?;
+    let mut series_store = app.live.series_store.lock();
+    series_store.clear();
+    app.live.set_badge(alerts::badge(&alerts::active(&app.backends, &series_store)));
+    Ok(StatusCode::NO_CONTENT)
+}
+
+/// The element id, title and description of each chart.
+const CHARTS: [(&str, &str, &str); 5] = [
+    ("live-oversold", "Units oversold", "Running total, including expected oversells"),
+    ("live-purchases", "Throughput by outcome", "Purchase requests per second"),
+    ("live-contention", "Contention", "Share of attempts that found the lock taken"),
+    ("live-wait", "Lock wait", "Estimated p99"),
+    (
+        "live-age",
+        "TTL used at release",
+        "Estimated p99 of lock age, as a share of the TTL. The dashed line marks the full TTL",
+    ),
+];
+
+/// The changing parts of the page, between their static headings.
+fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
+    html! {
+        (alerts::summary(problems, total(series_store).oversold as u64))
+        (now(series_store))
+        div.charts {
+            @for ((id, title, about), chart) in CHARTS.iter().zip(charts(series_store)) {
+                figure.panel {
+                    figcaption { (title) " " small { (about) } }
+                    div #(id) { (chart) }
+                }
+            }
+            figure.panel.events {
+                figcaption {
+                    "Events "
+                    small {
+                        (MARK) " marks resets (restocks), faults and outages in the charts"
+                    }
+                }
+                div tabindex="0" role="group" aria-label="Events" { (event_list::render(series_store)) }
+            }
+        }
+        h2 { "By strategy" }
+        (strategies(series_store))
+        (process_table::table(series_store, fleet))
+    }
+}
+
+/// The changing parts of the page, which subscribers receive every second.
+pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
+    html! {
+        (alerts::summary(problems, total(series_store).oversold as u64))
+        (now(series_store))
+        @for ((id, ..), chart) in CHARTS.iter().zip(charts(series_store)) {
+            div #(id) { (chart) }
+        }
+        (event_list::render(series_store))
+        (strategies(series_store))
+        (process_table::table(series_store, fleet))
+    }
+}
+
+fn total(series_store: &TimeSeriesStore) -> Counts {
+    let mut all = Counts::default();
+    series_store.totals(SPAN).iter().for_each(|(_, counts)| all.merge(counts));
+    all
+}
+
+/// The tiles. A fault is red, and is marked as expected if it raises no alert.
+fn now(series_store: &TimeSeriesStore) -> Markup {
+    let all = total(series_store);
+    let mut sold = 0.0;
+    let mut elapsed = 0.0;
+    for second in series_store.seconds.iter().rev().take(RATE_SAMPLES) {
+        sold += second.strategies.iter().map(|(.., counts)| counts.all()).sum::<f64>();
+        elapsed += second.took.as_secs_f64();
+    }
+    let rate = sold / f64::max(elapsed, 1.0);
+    let reading = series_store.last.as_ref().map(|(_, reading)| reading);
+    let up = reading.map_or(0, |it| it.up.values().filter(|is_up| **is_up).count());
+    let servers = reading.map_or(0, |it| it.up.len());
+    let open = reading.into_iter().flat_map(|it| &it.circuits).filter(|(_, it)| *it != "closed");
+    let open: Vec<String> =
+        open.map(|(it, state)| format!("{it} {}", state.replace('_', " "))).collect();
+    let closed = if open.is_empty() { "Closed".to_owned() } else { open.join(", ") };
+    let rate = if rate < 1e3 { short(rate) } else { ui::format_thousands(rate) };
+    let active = firing_alerts(series_store);
+    let fault = |name: &'static str, count: f64, alert: &str| {
+        let fires = active.iter().any(|it| it.alert == alert && it.severity != Severity::Expected);
+        (name, ui::format_thousands(count), count == 0.0, count > 0.0 && !fires)
+    };
+    let tiles = [
+        fault("Units oversold", all.oversold, "Oversold"),
+        fault("Lost updates", all.lost_updates, "LostUpdates"),
+        fault("TTL violations", all.violations, "TtlViolations"),
+        ("Throughput", format!("{rate}/s"), true, false),
+        ("Retries", ui::format_thousands(all.retries), true, false),
+        ("Backends up", format!("{up} of {servers}"), up == servers, false),
+        ("Circuit breakers", closed, open.is_empty(), false),
+    ];
+    html! {
+        dl.tiles #live-now {
+            @for (name, value, is_right, is_expected) in &tiles {
+                div class=[(!is_right).then_some("wrong")] {
+                    dt { (name) } dd { (value) }
+                    @if *is_expected { " " dd.expected { "expected" } }
+                }
+            }
+        }
+    }
+}
+
+/// The value of a point at which nothing was measured. The line has a gap there.
+const NO_DATA: f64 = f64::NAN;
+
+fn charts(series_store: &TimeSeriesStore) -> [Markup; 5] {
+    let axis = TimeAxis::of(series_store);
+    let steps = axis.steps();
+    let outcome = |outcome: &Outcome| {
+        let count = |step: &Step| {
+            step.strategies.values().flatten().map(|it| it.purchases[*outcome]).sum::<f64>()
+        };
+        let points: Vec<(f64, f64)> =
+            steps.iter().map(|step| (step.at, count(step) / step.took.max(1e-3))).collect();
+        let has_data = points.iter().any(|(_, rate)| *rate > 0.0);
+        let name = <&str>::from(*outcome).to_owned();
+        has_data.then_some((*outcome as usize, Curve { name, points }))
+    };
+    let strategy = |value: fn(&Counts) -> f64| {
+        let line = |id: StrategyId| {
+            let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, value);
+            let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, of(step))).collect();
+            let has_data = points.iter().any(|(_, value)| value.is_finite());
+            has_data.then(|| (id as usize, Curve { name: id.row().name.to_owned(), points }))
+        };
+        StrategyId::all().filter_map(line).collect()
+    };
+    let of = |index: usize, y, lines, limit| {
+        let title = CHARTS[index].1.to_owned();
+        let marks = series_store.happened.iter().filter_map(|event| axis.position(event.at));
+        let marks = marks.map(|at| (at, MARK)).collect();
+        let series = TimeSeries { title, y, seconds: axis.length(), lines, limit, marks };
+        svg::course_with_cuts(&series, &axis.labels(), &axis.cuts(), CHART_WIDTH)
+    };
+    let age = strategy(|it| it.age.quantile(0.99).map_or(NO_DATA, |it| it * 1e2));
+    [
+        of(0, "", oversold(&steps), None),
+        of(1, "", Outcome::VARIANTS.iter().filter_map(outcome).collect(), None),
+        of(2, "%", strategy(|it| 100.0 * it.contended / it.attempts), None),
+        of(3, "ms", strategy(|it| it.wait.quantile(0.99).map_or(NO_DATA, |it| it * 1e3)), None),
+        of(4, "%", age, Some(100.0)),
+    ]
+}
+
+/// The running total of oversold units, by strategy.
+fn oversold(steps: &[Step]) -> Vec<(usize, Curve)> {
+    let line = |id: StrategyId| {
+        steps.iter().find(|step| step.strategies[id].is_some())?;
+        let mut all = 0.0;
+        let points = steps.iter().map(|step| {
+            all += step.strategies[id].as_ref().map_or(0.0, |it| it.oversold);
+            (step.at, all)
+        });
+        Some((id as usize, Curve { name: id.row().name.to_owned(), points: points.collect() }))
+    };
+    StrategyId::all().filter_map(line).collect()
+}
+
+fn millis(seconds: f64) -> String {
+    format!("{} ms", short(seconds * 1e3))
+}
+
+fn percent(fraction: f64) -> String {
+    format!("{}%", short(fraction * 100.0))
+}
+
+/// The p99, as the bound of its bucket. Interpolation could exceed the slowest real sample.
+fn p99(buckets: &Buckets, unit: fn(f64) -> String) -> Option<String> {
+    buckets.bucket_of(0.99).map(|(lower, upper)| match upper.is_finite() {
+        true => format!("≤ {}", unit(upper)),
+        false => format!("> {}", unit(lower)),
+    })
+}
+
+const COLUMNS: [&str; 12] = [
+    "Requests",
+    "Sold",
+    "Oversold",
+    "Lost updates",
+    "TTL violations",
+    "Contention",
+    "Retries",
+    "Wait, mean",
+    "Wait, p99",
+    "Hold, mean",
+    "Hold, p99",
+    "TTL used, p99",
+];
+
+fn strategies(series_store: &TimeSeriesStore) -> Markup {
+    let totals = series_store.totals(SPAN);
+    html! {
+        div #live-strategies {
+            @if totals.is_empty() {
+                p.seen.idle { "There were no purchases in the last five minutes." }
+            } @else {
+                div.data {
+                    table.stacked {
+                        (ui::table_head("Strategy", &COLUMNS, Some("number")))
+                        tbody { @for (id, counts) in &totals { (row(*id, counts)) } }
+                    }
+                }
+                p.note {
+                    "Wait time is how long a request takes to get the lock. Hold time is how long \
+                     the request keeps the lock. Means are exact. Each p99 is an estimate, rounded \
+                     up to the upper bound of its histogram bucket."
+                }
+            }
+        }
+    }
+}
+
+fn row(id: StrategyId, counts: &Counts) -> Markup {
+    let count = |count: f64| (ui::format_thousands(count), true);
+    let fault = |count: f64| (ui::format_thousands(count), count == 0.0);
+    let measure = |text: Option<String>| (text.unwrap_or_else(|| "–".to_owned()), true);
+    let cells = [
+        count(counts.all()),
+        count(counts.purchases[Outcome::Sold]),
+        fault(counts.oversold),
+        fault(counts.lost_updates),
+        fault(counts.violations),
+        measure((counts.attempts > 0.0).then(|| percent(counts.contended / counts.attempts))),
+        count(counts.retries),
+        measure(counts.wait.mean().map(millis)),
+        measure(p99(&counts.wait, millis)),
+        measure(counts.hold.mean().map(millis)),
+        measure(p99(&counts.hold, millis)),
+        measure(p99(&counts.age, percent)),
+    ];
+    html! {
+        tr {
+            th scope="row" { (ui::strategy_name(id.row().name)) }
+            (ui::numbers(&COLUMNS, cells))
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use tokio::time::{Duration, Instant};
+
+    use super::*;
+    use locklab_api::scrape::Scrape;
+
+    #[test]
+    fn small_values_are_not_shown_as_zero() {
+        // Hold times of 20 ms, under a ttl of 5 s.
+        assert_eq!(percent(0.004), "0.4%");
+        assert_eq!(percent(0.0), "0%");
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
+        for second in 0..=3_u32 {
+            let mut reading = Scrape::default();
+            reading.strategies[StrategyId::Safe].purchases[Outcome::Sold] = f64::from(second / 3);
+            series_store.add(start + Duration::from_secs(second.into()), reading, BTreeMap::new());
+        }
+        let now = now(&series_store).into_string();
+        assert!(now.contains("0.333/s"), "one purchase in three seconds: {now}");
+    }
+
+    #[test]
+    fn every_oversell_is_red() {
+        for (id, is_expected) in [(StrategyId::None, true), (StrategyId::Safe, false)] {
+            let mut series_store = TimeSeriesStore::default();
+            let start = Instant::now();
+            for second in 0..=1_u32 {
+                let mut reading = Scrape::default();
+                reading.strategies[id].purchases[Outcome::Sold] = f64::from(second);
+                reading.strategies[id].oversold = f64::from(second);
+                series_store.add(
+                    start + Duration::from_secs(second.into()),
+                    reading,
+                    BTreeMap::new(),
+                );
+            }
+            let tiles = now(&series_store).into_string();
+            assert_eq!(tiles.contains(">expected<"), is_expected, "{tiles}");
+            assert!(tiles.contains("<div class=\"wrong\"><dt>Units oversold"), "{tiles}");
+        }
+    }
+
+    #[test]
+    fn oversells_come_before_warnings_and_add_up_to_the_tile() {
+        let mut series_store = TimeSeriesStore::default();
+        let start = Instant::now();
+        series_store.add(start, Scrape::default(), BTreeMap::new());
+        let mut reading = Scrape::default();
+        reading.strategies[StrategyId::None].oversold = 68.0;
+        reading.strategies[StrategyId::Naive].oversold = 4.0;
+        reading.strategies[StrategyId::Safe].attempts = 100.0;
+        reading.strategies[StrategyId::Safe].contended = 99.0;
+        for id in [StrategyId::None, StrategyId::Naive, StrategyId::Safe] {
+            reading.strategies[id].purchases[Outcome::Sold] = 69.0;
+        }
+        series_store.add(start + Duration::from_secs(1), reading, BTreeMap::new());
+        let oversold = total(&series_store).oversold as u64;
+        let banners = alerts::summary(&firing_alerts(&series_store), oversold).into_string();
+        let texts =
+            ["72 units oversold", "oversold 68 units", "oversold 4 units", "99% contention"];
+        let places = texts.map(|text| banners.find(text));
+        assert!(places[0].is_some() && places.is_sorted(), "{banners}");
+        assert!(now(&series_store).into_string().contains("<dd>72</dd>"));
+    }
+}
