@@ -10,7 +10,7 @@
 # not in the PATH of non-root users.
 export PATH := $(PATH):$(CURDIR)/.venv/bin:/usr/sbin
 
-# Most tests wait for servers. Heavy ones share the budget in tests/it/support/cpu_budget.rs.
+# Most tests wait for servers. Heavy ones share the budget in tests/support/src/cpu_budget.rs.
 TESTS_PER_CORE := 3
 # Slow tests wait more: for timeouts, and for their share.
 test-slow test-required: TESTS_PER_CORE := 5
@@ -162,7 +162,7 @@ install-bench: install-build
 # requested, they are included in every later build.
 ALL := $(strip $(EMBED)$(LOCKLAB_EMBED)$(ETCD_ENDPOINTS)$(ZOOKEEPER_HOSTS)$(wildcard target/release/.all))
 
-QUICK := --release --locked --config scripts/quick-build.toml
+QUICK := --release --locked --package locklab --config scripts/quick-build.toml
 
 run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
 	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
@@ -190,6 +190,7 @@ test-checkers: test-check test-check-app
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
 EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-other-cases
 test test-slow test-required $(EXHAUSTIVE): export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
+test test-slow test-required $(EXHAUSTIVE): export LOCKLAB_TEST_BINARY_IS_BUILT := 1
 
 # Also makes target/debug/locklab. `cargo build` would compile the dependencies again, with fewer features.
 test-build: install-build
@@ -259,7 +260,7 @@ lint-sources: install-test-all kubernetes-check ## check formatting, scripts, li
 	RUSTDOC=$(CURDIR)/scripts/rustdoc RUSTDOCFLAGS='$(LINT_FLAGS)' cargo test --quiet --locked --workspace --doc
 
 lint-features: install-build ## lint each cargo feature alone, and check packaging and `cargo doc`
-	cargo clippy --quiet --locked --no-default-features -- $(LINT_FLAGS)
+	cargo clippy --quiet --locked --package locklab --no-default-features -- $(LINT_FLAGS)
 	for server in redis etcd zookeeper postgres mysql; do cargo clippy --quiet --locked --package locklab-locks \
 	  --no-default-features --features $$server -- $(LINT_FLAGS) || exit 1; done
 	cargo package --quiet --locked --workspace --no-verify --allow-dirty
@@ -279,7 +280,7 @@ nemesis: install-servers build ## run the chaos test. FOR sets the duration, and
 	target/release/locklab nemesis --duration $(or $(FOR),120s) --rate $(or $(RATE),150) $(if $(SEED),--seed $(SEED))
 
 # The build that is published.
-DIST := cargo build --quiet --profile dist --locked
+DIST := cargo build --quiet --profile dist --locked --package locklab
 
 # Benchmarks measure the build of `cargo install`. PROFILE=dist selects the published one.
 packages: install-build ## build a wheel and an npm package with the binary, in target/packages
@@ -305,7 +306,7 @@ fuzz: install-build ## fuzz the input parsers. FOR sets the seconds for each
 
 docs: install-backends install-browser install-check ## rerun the commands shown in docs/, and update their output
 	$(DIST)
-	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --test it -- --include-ignored docs::
+	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --test it --test checkers -- --include-ignored docs::
 
 bench-real-bugs: install-backends install-check install-examples test-build ## check public packages in versions with a reported race, and in those that fixed it
 	python3 benches/real-bugs/run.py target/debug/locklab

@@ -75,7 +75,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - run: make install-build
-      - run: cargo build --profile dist --locked
+      - run: cargo build --profile dist --locked --package locklab
       - run: tar -czf "locklab-$NAME.tar.gz" -C target/dist locklab -C "$PWD" LICENSE README.md
         env:
           NAME: ${{ matrix.name }}

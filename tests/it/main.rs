@@ -1,9 +1,7 @@
-//! All integration tests, in one binary so that they can share servers. Each folder is a subject;
+//! The lab's integration tests, in one binary so that they can share servers. Each folder is a subject;
 //! `support` has the fixtures.
 #![allow(clippy::expect_used, clippy::panic, clippy::unwrap_used, missing_docs)]
 
-mod check;
-mod check_app;
 mod compat;
 mod etcd;
 mod http;

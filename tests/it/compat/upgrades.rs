@@ -8,7 +8,8 @@ use serde_json::{Deserializer, json};
 
 use crate::support::{
     binary::{command, measured, text},
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     redis_server::Redis,
     sql_servers::{MySql, Postgres},
 };

@@ -27,8 +27,10 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     etcd_server::{Etcd, client_at, client_via_proxy},
     lock_harness::claim,
-    locklab_server::{Reply, assert_sold, count, until},
-    proxy::{Port, Proxy},
+    locklab_server::{Reply, assert_sold, count},
+    polling::until,
+    port::Port,
+    proxy::Proxy,
     redis_server::Redis,
     timeouts::{BACKEND_TIMEOUT, SHORT_TIMEOUT},
 };

@@ -12,7 +12,8 @@ use tempfile::TempDir;
 use crate::support::{
     certificates::{Authority, Certificate, assert_certificate_errors_are_reported},
     locklab_server::Server,
-    proxy::{Port, Proxy, listen},
+    port::Port,
+    proxy::{Proxy, listen},
     timeouts::SHORT_TIMEOUT,
 };
 

@@ -13,7 +13,8 @@ use tokio::time::{self, Duration, Instant};
 use crate::support::{
     backends::Backends,
     etcd_server::Etcd,
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
+    polling::until,
     redis_server::Redis,
 };
 

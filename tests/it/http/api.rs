@@ -10,10 +10,7 @@ use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};
 use tokio::{io::AsyncWriteExt, net::TcpStream};
 
-use crate::support::{
-    backends::Backends,
-    locklab_server::{Server, until},
-};
+use crate::support::{backends::Backends, locklab_server::Server, polling::until};
 
 /// The PHP lab's requests and replies, to the letter.
 #[tokio::test]

@@ -8,7 +8,8 @@ use tokio::time::{self, Duration};
 use crate::support::{
     held_purchase::hold_at,
     idempotent_purchase::buy,
-    locklab_server::{Server, assert_sold, until},
+    locklab_server::{Server, assert_sold},
+    polling::until,
     proxy::Proxy,
     raw_client::Client,
     redis_server::{Redis, redis_strategies},

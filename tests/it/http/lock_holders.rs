@@ -7,7 +7,8 @@ use serde_json::{Value, json};
 use crate::support::{
     foreign_holder::{held, list_locks, redis_py},
     held_purchase::hold_at,
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
+    polling::until,
     redis_server::Redis,
 };
 

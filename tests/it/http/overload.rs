@@ -12,14 +12,15 @@ use tokio::{
 };
 
 use crate::support::{
-    binary::command_of,
-    locklab_server::{Server, until},
+    binary::{command_of, locklab},
+    locklab_server::Server,
+    polling::until,
     redis_server::Redis,
 };
 
 /// A server that may have so few files open that some hundred clients are too many.
 fn server_with_few_files() -> Server {
-    let limit = ["--nofile=400:400", env!("CARGO_BIN_EXE_locklab")];
+    let limit = ["--nofile=400:400", locklab()];
     Server::run(command_of("prlimit", &limit)).discard_log()
 }
 
@@ -29,7 +30,7 @@ fn thread_limit_is_reported_at_startup() {
     let folder = tempfile::Builder::new().prefix("locklab-test-").tempdir().unwrap();
     fs::set_permissions(folder.path(), fs::Permissions::from_mode(0o711)).unwrap();
     let program = folder.path().join("locklab");
-    let copied = Command::new("cp").arg(env!("CARGO_BIN_EXE_locklab")).arg(&program).status();
+    let copied = Command::new("cp").arg(locklab()).arg(&program).status();
     assert!(copied.unwrap().success());
     let mut command = Command::new("prlimit");
     command.arg("--nproc=4:4");

@@ -5,7 +5,8 @@ use tokio::task;
 use crate::support::{
     browser::chromium,
     cpu_budget::{Share, reserve},
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     static_site::site,
 };
 

@@ -5,7 +5,8 @@ use crate::support::{
     binary::{self, text},
     cpu_budget::{Share, reserve},
     k6::k6,
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     repository::{read, readme_block},
 };
 

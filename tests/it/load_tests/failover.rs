@@ -13,7 +13,8 @@ use crate::{
     support::{
         cpu_budget::{Share, reserve},
         k6::{Run, Running, answer, k6},
-        locklab_server::{Server, until},
+        locklab_server::Server,
+        polling::until,
         proxy::Proxy,
         redis_server::Redis,
         timeouts::SHORT_REDIS_TIMEOUT,
@@ -37,7 +38,7 @@ async fn fail_over(flags: &[&str]) -> Run {
     };
     let run = run.reaches(until("it sells", async || purchases("sold").await > 10.0)).await;
 
-    let mut script = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/fail-over"));
+    let mut script = Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../scripts/fail-over"));
     script.arg("4").env("REDIS_URL", &server.redis).stdout(Stdio::piped()).kill_on_drop(true);
     let mut script = script.spawn().unwrap();
     let mut lines = BufReader::new(script.stdout.take().unwrap()).lines();

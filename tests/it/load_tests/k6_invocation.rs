@@ -13,8 +13,10 @@ use crate::{
         k6::{
             ABORTED, Running, SCRIPT_EXCEPTION, THRESHOLD_CROSSED, answer, interrupt, k6, oversold,
         },
-        locklab_server::{Server, until},
-        proxy::{Port, Proxy},
+        locklab_server::Server,
+        polling::until,
+        port::Port,
+        proxy::Proxy,
     },
 };
 
@@ -225,7 +227,7 @@ async fn works_behind_a_proxy() {
 #[ignore = "slow"]
 async fn exit_codes_match_the_readme() {
     let _cpu = reserve(Share::Core).await;
-    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/load-tests/README.md");
+    let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../load-tests/README.md");
     let readme = fs::read_to_string(path).unwrap();
     let (_, table) = readme.split_once("| code | meaning |\n|---|---|\n").unwrap();
     let rows = table.lines().map_while(|line| line.strip_prefix("| ")?.split(" | ").next());

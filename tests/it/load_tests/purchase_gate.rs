@@ -3,8 +3,9 @@
 use crate::support::{
     held_purchase::hold_at,
     k6::{Run, Running},
-    locklab_server::{Server, until},
+    locklab_server::Server,
     metrics::{total, value},
+    polling::until,
     proxy::Proxy,
 };
 

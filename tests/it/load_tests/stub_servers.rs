@@ -10,7 +10,7 @@ use parking_lot::Mutex;
 use serde_json::Value;
 use tokio::{net::TcpListener, time};
 
-use crate::support::locklab_server::until;
+use crate::support::polling::until;
 
 /// How a stub responds to a purchase.
 #[derive(Clone, Copy)]

@@ -9,9 +9,8 @@ use crate::{
     support::{
         cpu_budget::{Share, reserve},
         k6::{Running, answer, k6, stub_response},
-        promql::yaml,
         proxy::Proxy,
-        repository::{files, read},
+        repository::{files, read, yaml},
     },
 };
 

@@ -23,8 +23,8 @@ use crate::support::{
     lock_harness::{
         LockHarness, MODES, ROUNDS_MAX, TTL, all_harnesses, assert_cancel_safe, drop_after,
     },
-    locklab_server::until,
     metrics::value,
+    polling::until,
     proxy::Proxy,
     redis_server::Redis,
 };

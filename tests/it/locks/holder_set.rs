@@ -7,7 +7,7 @@ use tokio::time::Duration;
 use crate::support::{
     holder_set_contract::{LONG, MODES, Mode, Primitives, assert_blocks_and_wakes, release},
     lock_harness::drop_after,
-    locklab_server::until,
+    polling::until,
     proxy::Proxy,
     redis_monitor::{Monitor, words},
     redis_server::Redis,

@@ -8,9 +8,7 @@ use locklab_locks::clients::{
 use locklab_shop::strategy::{server::Backend, table::STRATEGIES};
 use tokio::time::{self, Duration};
 
-use crate::support::{
-    backends::Backends, locklab_server::until, proxy::Proxy, redis_server::Redis,
-};
+use crate::support::{backends::Backends, polling::until, proxy::Proxy, redis_server::Redis};
 
 /// The gateway's idle timeout, which is longer than the interval of health probes.
 const IDLE_TIMEOUT: Duration = Duration::from_millis(2_500);

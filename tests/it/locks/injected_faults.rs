@@ -6,12 +6,12 @@ mod strategy_switching;
 use std::sync::Arc;
 
 use clap::Parser;
-use locklab::lab::HttpLab;
 use locklab_cli::Cli;
 use locklab_locks::{
     fault::{Action, Fault, Faults, PAUSE_MAX},
     step::Step,
 };
+use locklab_server::lab::HttpLab;
 use locklab_shop::{
     order::{Order, receipt::Receipt},
     outcome::Outcome,
@@ -23,7 +23,8 @@ use tokio_util::sync::CancellationToken;
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{assert_sold, until},
+    locklab_server::assert_sold,
+    polling::until,
     redis_server::Redis,
     simulated_shops::{REDIS, SimulatedShops, after},
     timeouts::timeout_flags,

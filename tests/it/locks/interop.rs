@@ -13,6 +13,7 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     locklab_server::Server,
     redis_server::Redis,
+    repository::ROOT,
 };
 
 /// How often the foreign client holds the lock.
@@ -24,14 +25,14 @@ type Hold = (u64, u64);
 /// Lets a foreign client hold the lock of `p`, by the name that it has there, and returns when it
 /// did.
 async fn foreign_holds(client: &str, servers: &str, name: &str) -> Vec<Hold> {
-    let root = env!("CARGO_MANIFEST_DIR");
+    let root = ROOT;
     let output = Command::new(format!("{root}/.venv/bin/python"))
         .arg(format!("{root}/tests/foreign/{client}.py"))
         .args([servers, name, &HOLDS.to_string()])
         .kill_on_drop(true)
         .output()
         .await
-        .expect("the tests need foreign clients; `make test` installs them");
+        .expect("the tests need foreign clients; `make install-test` installs them");
     assert!(output.status.success(), "{}", text(&output.stderr));
     // Their clocks stand still while the machine is suspended, and ours does not.
     let time = |text: &str| text.parse::<u64>().unwrap() + Suspension::default().total_ns();

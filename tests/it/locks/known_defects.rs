@@ -89,10 +89,12 @@ use std::path::Path;
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{Reply, Server, assert_sold, until},
+    locklab_server::{Reply, Server, assert_sold},
+    polling::until,
     proxy::Proxy,
     redis_monitor::Monitor,
     redis_server::{Redis, redis_strategies},
+    repository::ROOT,
     simulated_shops::{REDIS, SimulatedShops, after, long_retry, ms},
 };
 use locklab_locks::wait::RetryPolicy;
@@ -112,7 +114,7 @@ fn redis_locks() -> impl Iterator<Item = (&'static str, Expected)> {
 /// The tests that the table above names are there, and are tests.
 #[test]
 fn every_defect_has_its_test() {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/it");
+    let folder = Path::new(ROOT).join("tests/it");
     let read = |module: &str| {
         let path = folder.join(format!("{}.rs", module.replace("::", "/")));
         std::fs::read_to_string(&path).unwrap_or_else(|error| panic!("{module}: {error}"))

@@ -9,7 +9,8 @@ use tokio::time::{self, Duration};
 use crate::support::{
     backends::Backends,
     held_purchase::hold_at,
-    locklab_server::{Reply, Server, count, until},
+    locklab_server::{Reply, Server, count},
+    polling::until,
 };
 
 const BUYERS: usize = 20;

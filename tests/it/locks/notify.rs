@@ -13,7 +13,7 @@ use locklab_shop::product::Product;
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    locklab_server::until,
+    polling::until,
     pubsub_harness::{LONG, claim, expect_wakeup, lock, publish, start, subscribe},
 };
 

@@ -10,7 +10,7 @@ use locklab_shop::{
 use nix::sys::signal::Signal;
 
 use crate::support::{
-    locklab_server::until,
+    polling::until,
     redis_server::Redis,
     simulated_shops::{REDIS, SimulatedShops, after, ms},
 };

@@ -15,7 +15,8 @@ use strum::VariantArray;
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{Reply, Server, assert_sold, count, until},
+    locklab_server::{Reply, Server, assert_sold, count},
+    polling::until,
     redis_server::Redis,
     simulated_shops::{NODES, REDIS, SimulatedShops, after, long_retry, ms},
 };

@@ -9,7 +9,8 @@ use nix::sys::signal::Signal;
 use crate::support::{
     backends::Backends,
     lock_harness::LockHarness,
-    locklab_server::{Reply, assert_sold, until},
+    locklab_server::{Reply, assert_sold},
+    polling::until,
     zookeeper_server::with_dedicated_zookeeper,
 };
 

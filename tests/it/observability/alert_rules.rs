@@ -10,8 +10,8 @@ use serde_json::Value;
 use crate::support::{
     cpu_budget::{Share, reserve},
     locklab_server::Server,
-    promql::{collect_metrics, known_series, promtool, rules, yaml},
-    repository::{files, read},
+    promql::{collect_metrics, known_series, promtool},
+    repository::{files, read, rules, yaml},
 };
 
 fn paths(folder: &str) -> Vec<String> {

@@ -12,9 +12,11 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     dashboards::{Dashboard, Query, SCRAPE, metric_of, parse, selectors, with_durations},
     experiment_recipes::{Recipe, recipes},
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     prometheus_server::{Prometheus, Series},
     redis_server::Redis,
+    repository::ROOT,
     timeouts::SHORT_REDIS_TIMEOUT,
 };
 
@@ -53,7 +55,7 @@ impl Lab {
         let write = format!("{}/api/v1/write", self.prometheus.url);
         let output = Command::new("bash")
             .args(["-c", script])
-            .current_dir(env!("CARGO_MANIFEST_DIR"))
+            .current_dir(ROOT)
             .env("U", &self.server.url)
             .env("R", self.backends.redis.url())
             .env("BASE_URL", &self.server.url)

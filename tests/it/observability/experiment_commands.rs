@@ -13,7 +13,7 @@ use tokio::io::{AsyncBufReadExt, BufReader};
 use crate::support::{
     binary::{command, output, text},
     cpu_budget::{Share, reserve},
-    locklab_server::until,
+    polling::until,
     repository::{files, read, root},
 };
 

@@ -8,8 +8,9 @@ use serde_json::Value;
 use crate::support::{
     backends::Backends,
     binary::{command, command_with_wrapper, output, read, text},
-    locklab_server::{Server, until},
+    locklab_server::Server,
     log_reader::log,
+    polling::until,
     redis_server::Redis,
     timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };

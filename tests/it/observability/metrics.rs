@@ -20,9 +20,10 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
     held_purchase::hold_at,
-    locklab_server::{Server, count, until},
+    locklab_server::{Server, count},
     log_reader::log,
     metrics::{total, value},
+    polling::until,
     redis_server::Redis,
     timeouts::SHORT_REDIS_TIMEOUT,
 };
@@ -39,7 +40,7 @@ async fn metrics_pass_promtool() {
             .stdin(Stdio::piped())
             .stderr(Stdio::piped())
             .spawn()
-            .expect("the tests need promtool; `make test` installs it");
+            .expect("the tests need promtool; `make install-test` installs it");
         promtool.stdin.take().unwrap().write_all(reply.text.as_bytes()).unwrap();
         let output = promtool.wait_with_output().unwrap();
         let complaints = String::from_utf8_lossy(&output.stderr);

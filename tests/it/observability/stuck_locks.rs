@@ -2,9 +2,10 @@
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{Server, until},
+    locklab_server::Server,
     log_reader::log,
     metrics::{total, value},
+    polling::until,
 };
 
 /// Each strategy is also the name of its product.

@@ -8,7 +8,7 @@ use locklab_cli::{Cli, Config};
 use crate::support::{
     binary::command,
     cpu_budget::{Share, reserve},
-    locklab_server::until,
+    polling::until,
     process_tree::{children, words},
     redis_server::Redis,
 };

@@ -23,7 +23,7 @@ use tokio::time::{self, Duration};
 
 use crate::support::{
     cpu_budget::{Share, reserve},
-    locklab_server::until,
+    polling::until,
     sql_servers::{MySql, Postgres},
 };
 
@@ -273,7 +273,7 @@ async fn pgbouncer_pools_sessions_by_transaction() {
     let postgres = Postgres::start().await;
     let pooler =
         locklab_embedded::pgbouncer::start(postgres.embedded(), 1, PoolMode::Transaction).await;
-    let pooler = pooler.expect("the tests need a real PgBouncer; `make test` installs it");
+    let pooler = pooler.expect("the tests need a real PgBouncer; `make install-test` installs it");
     let mut first = locklab_embedded::pgbouncer::connect(&pooler, "locklab").await.unwrap();
     sqlx::raw_sql("SELECT pg_advisory_lock(1)").execute(&mut first).await.unwrap();
     first.close().await.unwrap();

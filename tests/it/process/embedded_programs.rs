@@ -18,7 +18,8 @@ use crate::support::{
     backends::Backends,
     binary::{command, command_with_wrapper, output, text},
     cpu_budget::{Share, reserve},
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
 };
 
 /// The versions that the servers of the tests must have, such as `MySQL 9.,Valkey 9.`.

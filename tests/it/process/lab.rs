@@ -8,9 +8,9 @@ use axum::{
 };
 use clap::Parser;
 use futures_util::future::join;
-use locklab::lab::HttpLab;
 use locklab_cli::Cli;
 use locklab_locks::clients::metrics::{BackendKind, Op};
+use locklab_server::lab::HttpLab;
 use locklab_shop::{backends::version::ServerVersion, measure::exporter::Exporter};
 use procfs::process::Process;
 use serde_json::Value;
@@ -25,7 +25,7 @@ use tokio_util::sync::CancellationToken;
 use crate::support::{
     cpu_budget::{Share, reserve},
     frozen_clock::FrozenClock,
-    locklab_server::until,
+    polling::until,
     redis_server::connect,
     sql_servers::{MySql, Postgres},
     timeouts::timeout_flags,

@@ -10,7 +10,8 @@ use reqwest::{Method, header::ACCEPT};
 
 use crate::support::{
     binary::{command, output, text},
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     redis_server::Redis,
     repository::files,
 };

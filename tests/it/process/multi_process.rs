@@ -20,9 +20,10 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     draining::DrainProbe,
     held_purchase::hold_at,
-    locklab_server::{Reply, Server, count, until},
+    locklab_server::{Reply, Server, count},
     log_reader::log,
     metrics::total,
+    polling::until,
     process_tree::descendants,
     prometheus_server::Prometheus,
 };

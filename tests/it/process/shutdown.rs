@@ -16,7 +16,8 @@ use tokio::{
 
 use crate::support::{
     draining::DrainProbe,
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     redis_server::{self, Redis},
     timeouts::{DEADLINE, SHORT_REDIS_TIMEOUT},
 };

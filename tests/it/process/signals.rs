@@ -18,9 +18,10 @@ use tempfile::TempDir;
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    binary::{command, command_of, command_with_sighup, read, run, text},
+    binary::{command, command_of, command_with_sighup, locklab, read, run, text},
     held_purchase::hold_at,
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     process_tree::descendants,
     redis_server::Redis,
 };
@@ -246,7 +247,7 @@ async fn readiness_fails_before_the_drain() {
 /// Who logs out leaves it running, if he said so.
 #[tokio::test]
 async fn sighup_is_ignored_under_nohup() {
-    let nohup = command_of("nohup", &[env!("CARGO_BIN_EXE_locklab")]);
+    let nohup = command_of("nohup", &[locklab()]);
     let server = Server::run(nohup).discard_log();
     server.signal(Signal::SIGHUP);
     time::sleep(Duration::from_millis(200)).await;

@@ -19,7 +19,8 @@ use tokio::time::{self, Duration, Instant};
 use crate::support::{
     held_purchase::hold_at,
     lock_harness::LockHarness,
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
+    polling::until,
     redis_acl::{create_restricted_user, documented_acl},
     redis_server::Redis,
     standalone_redis::{StandaloneRedis, is_sold, wait_until_unusable},

@@ -19,7 +19,8 @@ use crate::support::{
     contract_checks,
     cpu_budget::{Share, reserve},
     holder_set_contract::{Primitives, assert_blocks_and_wakes},
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
+    polling::until,
     redis_cluster::{EMBED, Nodes, correct_redis_strategies, lock, sold},
     timeouts::SHORT_REDIS_TIMEOUT,
 };

@@ -10,7 +10,8 @@ use tokio::time::Duration;
 
 use crate::support::{
     cpu_budget::{Share, reserve},
-    locklab_server::{Reply, Server, count, until},
+    locklab_server::{Reply, Server, count},
+    polling::until,
     pubsub_harness::connect,
     redis_cluster::{EMBED, Nodes, correct_redis_strategies, sold},
     stock_driver::product,

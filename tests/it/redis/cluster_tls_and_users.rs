@@ -8,8 +8,9 @@ use tempfile::TempDir;
 use crate::support::{
     certificates::{Authority, Certificate},
     cpu_budget::{Share, reserve},
-    locklab_server::{Server, until},
-    proxy::Port,
+    locklab_server::Server,
+    polling::until,
+    port::Port,
     redis_acl::{documented_acl, exercise_strategy},
     redis_cluster::{EMBED, Nodes, single_node_cluster},
     redis_server::{acl_denials, redis_strategies},

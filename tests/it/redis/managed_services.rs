@@ -1,8 +1,9 @@
 //! Differences between managed Redis services and a self-hosted Redis.
 
 use crate::support::{
-    locklab_server::{Server, until},
-    proxy::Port,
+    locklab_server::Server,
+    polling::until,
+    port::Port,
     redis_acl::create_restricted_user,
     redis_server::{Redis, connect},
     standalone_redis::{StandaloneRedis, wait_until_unusable},

@@ -17,10 +17,12 @@ use tokio::{
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{Server, count, until},
+    locklab_server::{Server, count},
     memory_redis::MemoryRedis,
     metrics::value,
-    proxy::{Port, Proxy},
+    polling::until,
+    port::Port,
+    proxy::Proxy,
     redis_server::Redis,
     standalone_redis::UP,
     timeouts::{MEDIUM_TIMEOUT, SHORT_REDIS_TIMEOUT},

@@ -12,7 +12,7 @@ use rand::{RngExt, SeedableRng, rngs::StdRng};
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    locklab_server::until,
+    polling::until,
     pubsub_harness::{LONG, claim, connect, expect_wakeup, lock, publish, start, subscribe},
     redis_server::Redis,
     timeouts::BACKEND_TIMEOUT,

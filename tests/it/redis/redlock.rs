@@ -14,7 +14,8 @@ use tokio::time::{self, Duration};
 use crate::support::{
     backends::Backends,
     lock_harness::LockHarness,
-    locklab_server::{Server, count, until},
+    locklab_server::{Server, count},
+    polling::until,
     proxy::Proxy,
     redis_server::Redis,
     redlock_nodes::{nodes_holding, votes},

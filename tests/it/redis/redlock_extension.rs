@@ -12,7 +12,7 @@ use tokio::time::Duration;
 
 use crate::support::{
     backends::Backends,
-    locklab_server::until,
+    polling::until,
     redlock_nodes::{nodes_holding, votes},
     simulated_shops::{NODES, RESTART_DELAY, SimulatedShops, after, long_retry, ms},
 };

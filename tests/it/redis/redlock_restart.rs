@@ -18,7 +18,7 @@ use tokio::time::{self, Duration};
 
 use crate::support::{
     backends::Backends,
-    locklab_server::until,
+    polling::until,
     redis_server::{Redis, pooled_voters},
     simulated_shops::{NODES, RESTART_DELAY, SimulatedShops, after},
     timeouts::{BACKEND_TIMEOUT, SHORT_TIMEOUT},

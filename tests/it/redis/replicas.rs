@@ -21,7 +21,8 @@ use tokio::time::Duration;
 use tokio_util::sync::CancellationToken;
 
 use crate::support::{
-    locklab_server::{Server, assert_sold, until},
+    locklab_server::{Server, assert_sold},
+    polling::until,
     proxy::Proxy,
     redis_monitor::Monitor,
     redis_server::{Redis, redis_strategies},

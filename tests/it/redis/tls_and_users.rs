@@ -9,8 +9,9 @@ use locklab_shop::strategy::{
 
 use crate::support::{
     certificates::{Authority, Certificate, assert_certificate_errors_are_reported},
-    locklab_server::{Reply, Server, count, until},
-    proxy::Port,
+    locklab_server::{Reply, Server, count},
+    polling::until,
+    port::Port,
     redis_server::{Redis, acl_denials, connect, voters},
     repository,
     standalone_redis::wait_until_unusable,

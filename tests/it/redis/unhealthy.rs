@@ -9,9 +9,11 @@ use reqwest::StatusCode;
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{Server, count, until},
+    locklab_server::{Server, count},
     memory_redis::MemoryRedis,
-    proxy::{Port, Proxy},
+    polling::until,
+    port::Port,
+    proxy::Proxy,
     redis_server::{Redis, connect, redis_strategies},
     sql_servers::Postgres,
     standalone_redis::{StandaloneRedis, UP, is_sold, wait_until_unusable},

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Map, Value};
 use url::{Position, Url};
 
-use crate::support::{promql::yaml, repository::read};
+use crate::support::repository::{read, yaml};
 
 /// With what it merges under the key `<<`, which gives way to what it says itself.
 fn merged(service: &Value) -> Map<String, Value> {

@@ -15,10 +15,11 @@ use crate::support::{
     binary::{command, command_of, measured},
     browser::Browser,
     cpu_budget::{Share, reserve},
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
 };
 
-const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs");
+const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
 /// What a line of a page begins with that shows a command.
 const PROMPT: &str = "$ locklab";
 /// If this is set, pages are written instead of compared: by the binary that it names.
@@ -291,7 +292,7 @@ fn simulation_seed_reproduces_the_manuals_output() {
     let (trace, _) = explanation.split_once("  Lock timeline:").unwrap();
     let lines = trace.trim_end().lines().map(|line| line.strip_prefix("  ").unwrap_or(line));
     let trace = lines.collect::<Vec<_>>().join("\n");
-    let page = fs::read_to_string("docs/simulation.md").unwrap();
+    let page = fs::read_to_string(format!("{DOCS}/simulation.md")).unwrap();
     assert!(page.contains(&format!("```\n{trace}\n```")), "{trace}");
 
     let timeline = timeline(&case, 1, &shrink(&case, 1, None).unwrap(), None).unwrap().unwrap();

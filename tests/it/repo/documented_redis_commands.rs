@@ -3,8 +3,9 @@
 use std::collections::HashMap;
 
 use crate::support::{
-    locklab_server::{Server, until},
+    locklab_server::Server,
     metrics::value,
+    polling::until,
     redis_monitor::{Monitor, words},
     redis_server::Redis,
 };

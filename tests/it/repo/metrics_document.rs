@@ -9,7 +9,7 @@ use std::{
 
 use crate::support::locklab_server::Server;
 
-const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/docs/metrics.md");
+const PATH: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/metrics.md");
 
 const HEAD: &str = "\
 # Metrics

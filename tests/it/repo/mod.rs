@@ -6,7 +6,6 @@ mod dockerfile;
 mod docs;
 mod documented_redis_commands;
 mod install;
-mod messages;
 mod metrics_document;
 mod stages;
 mod tidy;

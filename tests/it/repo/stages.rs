@@ -64,7 +64,7 @@ fn a_stage_reaches_every_checking_script() {
     }
     unreached.retain(|path| !TOOLS.contains(&path.as_str()));
 
-    let tests = files("tests/it", "rs").into_iter().filter(|(path, _)| path != file!());
+    let tests = files("tests", "rs").into_iter().filter(|(path, _)| path != file!());
     let mut callers = Vec::from_iter(tests.map(|(_, text)| text));
     callers.extend([read(".ci/run"), recipes()]);
     while let Some(caller) = callers.pop() {

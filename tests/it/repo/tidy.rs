@@ -42,7 +42,23 @@ fn no_import_cycles() {
     assert_eq!(find_cycle(&imports(&sources())), None, "these files import each other");
 }
 
-/// What two test files share belongs in `support`, which has no tests itself.
+/// An edit of the judge must compile no code or test of the lab.
+#[test]
+fn only_the_facades_depend_on_the_checkers() {
+    let lock_file = read("Cargo.lock");
+    let dependents = |name: &str| -> Vec<&str> {
+        let packages = lock_file.split("[[package]]");
+        let dependents = packages.filter(|package| package.contains(&format!("\n \"{name}\",")));
+        dependents.filter_map(|package| package.split('"').nth(1)).collect()
+    };
+    assert_eq!(dependents("locklab-check"), ["locklab", "locklab-scenarios"]);
+    assert_eq!(dependents("locklab-scenarios"), ["locklab"]);
+    assert_eq!(dependents("locklab"), [""; 0]);
+    for lab in ["locklab-shop", "locklab-locks"] {
+        assert!(!dependents(lab).contains(&"locklab-check"), "{lab}");
+    }
+}
+
 #[test]
 fn imports_between_the_folders_of_check_app_run_downward() {
     // Each side from the bottom up. A folder imports only those before it on one of its sides.
@@ -68,12 +84,17 @@ fn imports_between_the_folders_of_check_app_run_downward() {
     assert!(checked > 100, "only {checked} imports were found");
 }
 
+/// What two test files share belongs in `support`, which has no tests itself.
 #[test]
 fn no_test_file_imports_another() {
+    ["tests/it", "tests/checkers", "tests/interface"].into_iter().for_each(assert_independent);
+}
+
+fn assert_independent(folder: &str) {
     let as_source = |(name, text): (String, String)| {
-        (name.replace("tests/it/", "src/").replace("/mod.rs", ".rs"), text)
+        (name.replace(folder, "src").replace("/mod.rs", ".rs"), text)
     };
-    let modules: Vec<_> = files("tests/it", "rs").into_iter().map(as_source).collect();
+    let modules: Vec<_> = files(folder, "rs").into_iter().map(as_source).collect();
     let is_test = |line: &str| line == "#[test]" || line.starts_with("#[tokio::test");
     let with_tests = modules.iter().filter(|(_, text)| text.lines().any(is_test));
     let imports = imports(&modules);

@@ -16,7 +16,8 @@ use crate::support::{
     binary::{command, expect_report, list, output, read, usage_error},
     cpu_budget::{Share, reserve},
     held_purchase::hold_at,
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     proxy::Proxy,
     sql_servers::{MySql, Postgres},
 };

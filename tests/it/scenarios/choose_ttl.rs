@@ -10,7 +10,8 @@ use serde_json::Value;
 
 use crate::support::{
     binary::{command, list, measured_with_runner, read, text},
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
 };
 
 /// Runs it with these flags, and this as its standard input.

@@ -10,7 +10,7 @@ use strum::VariantArray;
 use crate::support::{
     binary::{command, expect_report, list, output, read, usage_error},
     cpu_budget::{Share, reserve},
-    locklab_server::until,
+    polling::until,
     redis_server::Redis,
     sql_servers::Postgres,
     timeouts::SHORT_REDIS_TIMEOUT,

@@ -11,7 +11,7 @@ use crate::support::{
     binary::{command, list, measured, output, read},
     cpu_budget::{Share, reserve},
     lock_harness::LockHarness,
-    locklab_server::until,
+    polling::until,
     process_tree::{children, words},
     shared_servers,
 };

@@ -15,7 +15,7 @@ use nix::{
 use serde_json::Value;
 
 use crate::support::{
-    binary::{command, command_of, expect_report, list, output, read},
+    binary::{command, command_of, expect_report, list, locklab, output, read},
     cpu_budget::{Share, reserve},
     process_tree::descendants,
 };
@@ -150,7 +150,7 @@ fn binary_may_be_replaced_during_a_run() {
     // Beside the program, because a link cannot lead to another disk.
     let folder = tempfile::tempdir_in(env!("CARGO_TARGET_TMPDIR")).unwrap();
     let program = folder.path().join("locklab");
-    fs::hard_link(env!("CARGO_BIN_EXE_locklab"), &program).unwrap();
+    fs::hard_link(locklab(), &program).unwrap();
     let flags = ["nemesis", "--json", "--for", "1ms", "--rate", "50", "--lock", "atomic"];
     let mut command = command_of(program.to_str().unwrap(), &flags);
     let running = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();

@@ -12,7 +12,7 @@ use crate::support::{
     backends::Backends,
     binary::{command, list, measured, output, read, text, usage_error},
     cpu_budget::{Share, reserve},
-    locklab_server::until,
+    polling::until,
     shared_servers,
     timeouts::SHORT_REDIS_TIMEOUT,
 };

@@ -7,7 +7,7 @@ use std::{
     process::{Command, Output, Stdio},
 };
 
-use crate::support::binary::{command, measured, measured_with_runner, text, usage_error};
+use crate::support::binary::{command, locklab, measured, measured_with_runner, text, usage_error};
 
 /// A scenario that has soon found out that it cannot be done, for there is no such database.
 const SCENARIO: [&str; 4] =
@@ -27,7 +27,7 @@ fn run(arguments: &[&str], variables: &[(&str, &str)]) -> Output {
 
 /// The same on a terminal: what is seen there.
 fn run_on_terminal(variables: &[(&str, &str)]) -> String {
-    let line = [&[env!("CARGO_BIN_EXE_locklab")], &SCENARIO[..]].concat().join(" ");
+    let line = [&[locklab()], &SCENARIO[..]].concat().join(" ");
     let mut script = Command::new("script");
     script.args(["--quiet", "--return", "--command", &line, "/dev/null"]);
     script.env_remove("NO_COLOR").env("TERM", "xterm").envs(variables.iter().copied());

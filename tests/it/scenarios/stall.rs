@@ -10,7 +10,7 @@ use tokio::time::{self, Duration};
 
 use crate::support::{
     binary::{command, output, reported_stall, text},
-    locklab_server::until,
+    polling::until,
     proxy::Proxy,
     redis_server::Redis,
 };

@@ -5,8 +5,8 @@ use allocation_counter::measure;
 use axum::{body::Body, extract::Request};
 use clap::Parser;
 use futures_util::future::join_all;
-use locklab::{http::Service, lab::HttpLab};
 use locklab_cli::Cli;
+use locklab_server::{http::Service, lab::HttpLab};
 use locklab_shop::{order::Order, product::Product, strategy::server::Store};
 use tokio::{
     runtime,

@@ -16,8 +16,9 @@ use tokio::task::JoinSet;
 use crate::support::{
     held_purchase::hold_at,
     lock_harness::{LockHarness, TTL},
-    locklab_server::{Server, assert_sold, count, until},
+    locklab_server::{Server, assert_sold, count},
     metrics::value,
+    polling::until,
     proxy::Proxy,
     redis_server::Redis,
 };

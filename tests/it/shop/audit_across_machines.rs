@@ -9,7 +9,8 @@ use tempfile::NamedTempFile;
 
 use crate::support::{
     binary::command,
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
+    polling::until,
     redis_server::Redis,
 };
 
@@ -84,7 +85,8 @@ async fn leases_of_two_machines_are_compared() {
 /// says so.
 #[tokio::test]
 async fn leases_are_not_compared_across_a_clock_jump() {
-    let mut clock = Clock::new().expect("the tests need libfaketime; `make test` installs it");
+    let mut clock =
+        Clock::new().expect("the tests need libfaketime; `make install-test` installs it");
     let redis = Redis::with_clock(&clock).await;
     let local = redis.server(&[]);
     let (remote, _boot_id) = on_another_machine(&redis);

@@ -12,7 +12,8 @@ use crate::support::{
     backends::Backends,
     held_purchase::hold_at,
     idempotent_purchase::buy,
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
+    polling::until,
     redis_server::Redis,
 };
 

@@ -8,7 +8,8 @@ use reqwest::StatusCode;
 use crate::support::{
     binary::command,
     cpu_budget::{Share, reserve},
-    locklab_server::{Server, assert_sold, until},
+    locklab_server::{Server, assert_sold},
+    polling::until,
     redis_server::{Redis, redis_strategies},
 };
 

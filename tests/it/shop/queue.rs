@@ -18,7 +18,8 @@ use reqwest::{Method, StatusCode};
 use tokio::time::Instant;
 
 use crate::support::{
-    locklab_server::{assert_sold, count, until},
+    locklab_server::{assert_sold, count},
+    polling::until,
     raw_client::Client,
     redis_server::Redis,
     simulated_shops::{REDIS, SimulatedShops, after, ms},

@@ -25,7 +25,8 @@ use crate::support::{
     idempotent_purchase::buy,
     in_process_lab::{PAUSE, open, paused, product, resume},
     lock_harness::{LockHarness, TTL},
-    locklab_server::{Reply, Server, assert_sold, count, until},
+    locklab_server::{Reply, Server, assert_sold, count},
+    polling::until,
     redis_server::Redis,
 };
 

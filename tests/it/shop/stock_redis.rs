@@ -10,7 +10,7 @@ use locklab_shop::{stock::redis::RedisStock, strategy::server::Store};
 use tokio::time::Duration;
 
 use crate::support::{
-    locklab_server::until,
+    polling::until,
     proxy::Proxy,
     redis_server::Redis,
     stock_driver::{StockDriver, product},

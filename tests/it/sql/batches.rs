@@ -11,7 +11,7 @@ use sqlx::{Connection, Executor};
 use tokio::time::Duration;
 
 use crate::support::{
-    frozen_clock::FrozenClock, locklab_server::until, metrics::value, proxy::Proxy,
+    frozen_clock::FrozenClock, metrics::value, polling::until, proxy::Proxy,
     sql_database::Database, sql_servers::Postgres,
 };
 

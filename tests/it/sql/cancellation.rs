@@ -15,7 +15,7 @@ use tokio::time::Duration;
 
 use crate::support::{
     lock_harness::{LockHarness, drop_after},
-    locklab_server::until,
+    polling::until,
     sql_bench::SQL_STORES,
     sql_servers::{native_sql_strategies, row_lock_strategies},
     timeouts::{BACKEND_TIMEOUT, DEADLINE},

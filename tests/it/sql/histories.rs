@@ -15,7 +15,7 @@ use tokio::task::JoinSet;
 
 use crate::support::{
     lock_harness::{LockHarness, TTL},
-    locklab_server::until,
+    polling::until,
     sql_servers::Postgres,
     stock_driver::{StockDriver, product},
 };

@@ -2,10 +2,7 @@
 
 use sqlx::Executor;
 
-use crate::support::{
-    backends::Backends,
-    locklab_server::{Server, until},
-};
+use crate::support::{backends::Backends, locklab_server::Server, polling::until};
 
 const BUY: &str = "/purchase?product=p&lock=postgres-row";
 

@@ -14,8 +14,9 @@ use tokio::time::{self, Duration, Instant};
 use crate::support::{
     backends::Backends,
     held_purchase::hold_at,
-    locklab_server::{Reply, Server, assert_sold, count, until},
+    locklab_server::{Reply, Server, assert_sold, count},
     metrics::value,
+    polling::until,
     sql_servers::{MySql, Postgres, client, native_sql_strategies, row_lock_strategies},
 };
 

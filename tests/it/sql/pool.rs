@@ -8,7 +8,7 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
     frozen_clock::FrozenClock,
-    locklab_server::until,
+    polling::until,
     proxy::Proxy,
     sql_database::Database,
     sql_servers::{Postgres, client},

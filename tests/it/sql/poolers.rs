@@ -27,7 +27,8 @@ use tokio::{
 };
 
 use crate::support::{
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     proxy::{PROXY_RUNTIME, Proxy, listen},
     redis_server::Redis,
     sql_database::{Database, assert_exact, expect_unavailable, locklab},
@@ -43,7 +44,7 @@ async fn server_behind_pooler(
 ) -> (Server, Embedded) {
     let Database::Postgres(postgres) = database else { unreachable!() };
     let pooler = pgbouncer::start(postgres.embedded(), sessions, pool_mode).await;
-    let pooler = pooler.expect("the tests need a real PgBouncer; `make test` installs it");
+    let pooler = pooler.expect("the tests need a real PgBouncer; `make install-test` installs it");
     (locklab(redis, database, &pooler.url()), pooler)
 }
 

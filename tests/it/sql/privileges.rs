@@ -6,7 +6,8 @@ use futures_util::future::join_all;
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
-    locklab_server::{assert_sold, until},
+    locklab_server::assert_sold,
+    polling::until,
     proxy::Proxy,
     redis_server::Redis,
     sql_database::{Database, assert_all_exact, assert_exact, expect_unavailable, locklab},

@@ -20,7 +20,7 @@ use tokio::time::{self, Duration, Instant};
 
 use crate::support::{
     binary::{command, measured, text},
-    locklab_server::until,
+    polling::until,
     proxy::Proxy,
     redis_server::Redis,
     sql_database::{Database, assert_all_exact, assert_exact, expect_unavailable, locklab},

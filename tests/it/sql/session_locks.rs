@@ -14,10 +14,7 @@ use serde_json::Value;
 use tokio::time::Duration;
 
 use crate::support::{
-    locklab_server::{count, until},
-    proxy::Proxy,
-    raw_client::Client,
-    sql_admin::SqlAdmin,
+    locklab_server::count, polling::until, proxy::Proxy, raw_client::Client, sql_admin::SqlAdmin,
     sql_database::Database,
 };
 

@@ -12,8 +12,9 @@ use nix::unistd::Uid;
 use sqlx::{Connection, PgConnection};
 
 use crate::support::{
-    locklab_server::until,
-    proxy::{Port, Proxy},
+    polling::until,
+    port::Port,
+    proxy::Proxy,
     redis_server::Redis,
     sql_database::{Database, assert_all_exact, expect_unavailable, locklab},
     sql_servers::Postgres,

@@ -10,7 +10,8 @@ use tokio::time::{self, Duration};
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{Reply, Server, assert_sold, count, until},
+    locklab_server::{Reply, Server, assert_sold, count},
+    polling::until,
     redis_server::connect,
 };
 

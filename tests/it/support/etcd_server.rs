@@ -14,7 +14,7 @@ use etcd_client::{Client, DeleteOptions, GetOptions};
 use nix::sys::signal::Signal;
 
 use crate::support::{
-    locklab_server::until,
+    polling::until,
     proxy::Proxy,
     server_pool::{PooledServer, ServerPool},
     timeouts::BACKEND_TIMEOUT,
@@ -60,7 +60,7 @@ impl Etcd {
     /// A dedicated cluster for fault injection. One member behaves like three, and starts faster.
     pub async fn start(members: usize) -> Self {
         let members = locklab_embedded::etcd::start(members).await;
-        let members = members.expect("the tests need a real etcd; `make test` installs it");
+        let members = members.expect("the tests need a real etcd; `make install-test` installs it");
         Self { members: Arc::new(members), pooled: None }
     }
 

@@ -8,7 +8,7 @@ use tokio::{
     process::{Child, Command},
 };
 
-use crate::support::locklab_server::{Server, until};
+use crate::support::{locklab_server::Server, polling::until, repository::ROOT};
 
 /// The listed locks, once the listing is complete. It omits a lock service that takes over a
 /// second.
@@ -32,14 +32,13 @@ pub async fn held(server: &Server, product: &str) -> Value {
 
 /// A program that holds the lock of this name with redis-py, for as long as it is kept.
 pub async fn redis_py(url: &str, lock: &str) -> Child {
-    let root = env!("CARGO_MANIFEST_DIR");
-    let mut client = Command::new(format!("{root}/.venv/bin/python"))
-        .args([&format!("{root}/tests/foreign/redis_held.py"), url, lock])
+    let mut client = Command::new(format!("{ROOT}/.venv/bin/python"))
+        .args([&format!("{ROOT}/tests/foreign/redis_held.py"), url, lock])
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
         .kill_on_drop(true)
         .spawn()
-        .expect("the tests need foreign clients; `make test` installs them");
+        .expect("the tests need foreign clients; `make install-test` installs them");
     let mut stdout = BufReader::new(client.stdout.take().unwrap()).lines();
     assert_eq!(stdout.next_line().await.unwrap().as_deref(), Some("held"));
     client

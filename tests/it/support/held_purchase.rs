@@ -5,7 +5,10 @@ use nix::sys::signal::Signal;
 use reqwest::Response;
 use tokio::task::JoinHandle;
 
-use crate::support::locklab_server::{Reply, Server, until};
+use crate::support::{
+    locklab_server::{Reply, Server},
+    polling::until,
+};
 
 /// A purchase that waits at a step.
 pub struct HeldPurchase<'a> {

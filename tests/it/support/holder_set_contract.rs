@@ -6,7 +6,7 @@ use locklab_locks::{
 };
 use tokio::time::{self, Duration};
 
-use crate::support::{locklab_server::until, timeouts::BACKEND_TIMEOUT};
+use crate::support::{polling::until, timeouts::BACKEND_TIMEOUT};
 
 /// The TTL of a lease that outlasts the test.
 pub const LONG: Duration = Duration::from_secs(3_600);

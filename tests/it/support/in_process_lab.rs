@@ -3,9 +3,9 @@
 use std::sync::Arc;
 
 use clap::Parser;
-use locklab::lab::HttpLab;
 use locklab_cli::Cli;
 use locklab_locks::{fault::Faults, token::OwnerToken, wait::RetryOptions};
+use locklab_server::lab::HttpLab;
 use locklab_shop::{
     order::{Order, receipt::Receipt},
     outcome::Outcome,
@@ -15,7 +15,7 @@ use locklab_shop::{
 use tokio::{task::JoinHandle, time::Duration};
 use tokio_util::sync::CancellationToken;
 
-use crate::support::{backends::Backends, locklab_server::until, timeouts::timeout_flags};
+use crate::support::{backends::Backends, polling::until, timeouts::timeout_flags};
 
 /// Pauses a purchase after its last check of the lease.
 pub const PAUSE: &str = "pause:60s@write";

@@ -10,6 +10,8 @@ use serde_json::{Value, json};
 use tempfile::TempDir;
 use tokio::process::{Child, Command};
 
+use crate::support::repository::ROOT;
+
 /// k6's exit code for a threshold that was crossed.
 pub const THRESHOLD_CROSSED: i32 = 99;
 
@@ -86,8 +88,11 @@ pub async fn k6(url: &str, script: &str, arguments: &[&str]) -> Run {
 pub async fn inspect(script: &str) -> Value {
     let mut command = Command::new("k6");
     command.env_clear().env("PATH", std::env::var_os("PATH").unwrap_or_default());
-    command.arg("inspect").arg(format!("{}/load-tests/{script}", env!("CARGO_MANIFEST_DIR")));
-    let output = command.output().await.expect("the tests need k6; `make test` installs it");
+    command.arg("inspect").arg(format!("{ROOT}/load-tests/{script}"));
+    let output = command
+        .output()
+        .await
+        .expect("the tests need k6 on PATH: see https://k6.io, or run scripts/k6 and `make test`");
     serde_json::from_slice(&output.stdout).unwrap()
 }
 
@@ -119,9 +124,11 @@ impl Running {
                 _ => command.args(["-e", &argument]),
             };
         }
-        command.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("load-tests").join(script));
+        command.arg(Path::new(ROOT).join("load-tests").join(script));
         command.stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
-        let child = command.spawn().expect("the tests need k6; `make test` installs it");
+        let child = command.spawn().expect(
+            "the tests need k6 on PATH: see https://k6.io, or run scripts/k6 and `make test`",
+        );
         Self { child, folder }
     }
 

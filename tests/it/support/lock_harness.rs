@@ -40,7 +40,7 @@ use tokio_util::sync::CancellationToken;
 use crate::support::{
     backends::Backends,
     etcd_server::Etcd,
-    locklab_server::until,
+    polling::until,
     redis_server::{Redis, voters},
     sql_servers::{MySql, Postgres},
     timeouts::BACKEND_TIMEOUT,

@@ -24,7 +24,7 @@ use tokio::{
 };
 
 use crate::support::{
-    backends::Backends, binary::command, openapi_contract::Contract, timeouts::DEADLINE,
+    backends::Backends, binary::command, openapi_contract::Contract, polling::until,
 };
 
 /// A running `locklab`; killed when dropped.
@@ -345,17 +345,4 @@ pub fn assert_sold(audit: &Value, units: impl Into<Value>) {
 /// How many of the replies have that outcome.
 pub fn count(replies: &[Reply], outcome: &str) -> usize {
     replies.iter().filter(|reply| reply.outcome() == outcome).count()
-}
-
-/// Waits until a condition holds; a condition that never does fails the test.
-pub async fn until(description: &str, mut condition: impl AsyncFnMut() -> bool) {
-    let start = tokio::time::Instant::now();
-    while !condition().await {
-        let waited = start.elapsed();
-        assert!(waited < DEADLINE, "never came true: {description}");
-        // Polling loads the server: `/metrics` alone takes longer than the shortest pause. Back off
-        // to a twentieth of the time waited, at most 100 ms.
-        let pause = (waited / 20).clamp(Duration::from_millis(10), Duration::from_millis(100));
-        tokio::time::sleep(pause).await;
-    }
 }

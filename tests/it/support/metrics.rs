@@ -1,6 +1,6 @@
 //! Parses the output of `/metrics`.
 
-use crate::support::locklab_server::{Server, until};
+use crate::support::{locklab_server::Server, polling::until};
 
 impl Server {
     /// The number of acquire attempts on a lock.

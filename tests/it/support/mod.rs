@@ -1,13 +1,8 @@
 //! Fixtures that the tests share: servers, clients and assertions. No tests live here.
 
 pub mod backends;
-pub mod binary;
-pub mod browser;
 pub mod certificates;
-pub mod check_app_command;
-pub mod check_command;
 pub mod contract_checks;
-pub mod cpu_budget;
 pub mod dashboards;
 pub mod draining;
 pub mod etcd_server;
@@ -26,7 +21,6 @@ pub mod memory_redis;
 pub mod metrics;
 pub mod openapi_contract;
 pub mod overlapping_purchases;
-pub mod process_tree;
 pub mod prometheus_server;
 pub mod promql;
 pub mod proxy;
@@ -37,8 +31,6 @@ pub mod redis_cluster;
 pub mod redis_monitor;
 pub mod redis_server;
 pub mod redlock_nodes;
-pub mod report_ids;
-pub mod repository;
 pub mod sample_report;
 pub mod server_pool;
 pub mod shared_servers;
@@ -52,6 +44,6 @@ pub mod standalone_redis;
 pub mod static_site;
 pub mod stock_driver;
 pub mod strategy_status;
-pub mod temp_project;
-pub mod timeouts;
 pub mod zookeeper_server;
+
+pub use locklab_test_support::*;

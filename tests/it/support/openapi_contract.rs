@@ -6,7 +6,7 @@ use std::{
 };
 
 use jsonschema::Validator;
-use locklab::http;
+use locklab_server::http;
 use parking_lot::Mutex;
 use reqwest::{Method, StatusCode};
 use serde_json::{Value, json};

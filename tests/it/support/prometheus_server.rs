@@ -11,7 +11,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 use url::Url;
 
-use crate::support::{locklab_server::until, proxy::Port, repository::read};
+use crate::support::{polling::until, port::Port, repository::read};
 
 /// A running `prometheus`; killed when dropped.
 pub struct Prometheus {
@@ -48,7 +48,7 @@ impl Prometheus {
         let folder = tempfile::tempdir().unwrap();
         let path = |name: &str| folder.path().join(name);
         // It looks for the rules beside its configuration.
-        let rules = concat!(env!("CARGO_MANIFEST_DIR"), "/prometheus");
+        let rules = concat!(env!("CARGO_MANIFEST_DIR"), "/../../prometheus");
         std::os::unix::fs::symlink(rules, path("prometheus")).unwrap();
         fs::write(path("prometheus.yml"), configuration).unwrap();
         let child = Command::new("prometheus")
@@ -58,7 +58,7 @@ impl Prometheus {
             .arg("--web.enable-remote-write-receiver")
             .stderr(fs::File::create(path("log")).unwrap())
             .spawn()
-            .expect("the tests need prometheus; `make test` installs it");
+            .expect("the tests need prometheus; `make install-test` installs it");
         let client = Client::builder().timeout(Duration::from_secs(30)).build().unwrap();
         let url = format!("http://{own_address}");
         let mut prometheus = Self { child, url, folder, client, started: 0.0, _port: port };

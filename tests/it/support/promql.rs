@@ -6,7 +6,7 @@ use std::{collections::BTreeSet, process::Command};
 
 use serde_json::Value;
 
-use crate::support::repository::{files, read};
+use crate::support::repository::{ROOT, rules};
 
 /// Runs `promtool` in the repository root, and asserts that it succeeds.
 pub fn promtool(arguments: &[&str]) {
@@ -14,27 +14,11 @@ pub fn promtool(arguments: &[&str]) {
         .args(arguments)
         // Less garbage collection, which saves CPU time.
         .env("GOGC", "400")
-        .current_dir(env!("CARGO_MANIFEST_DIR"))
+        .current_dir(ROOT)
         .output()
-        .expect("the tests need promtool; `make test` installs it");
+        .expect("the tests need promtool; `make install-test` installs it");
     let printed = [output.stdout, output.stderr].concat();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&printed));
-}
-
-/// A YAML file of the project.
-pub fn yaml(path: &str) -> Value {
-    yaml_serde::from_str(&read(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
-}
-
-/// Every rule of Prometheus, recording and alerting, in order.
-pub fn rules() -> Vec<Value> {
-    let mut rules = Vec::new();
-    for (path, _) in files("prometheus/rules", "yml") {
-        for group in yaml(&path)["groups"].as_array().unwrap() {
-            rules.extend(group["rules"].as_array().unwrap().iter().cloned());
-        }
-    }
-    rules
 }
 
 /// Every series that a query may name: what the server exports, and what is recorded from it.

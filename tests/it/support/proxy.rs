@@ -11,7 +11,7 @@ use parking_lot::Mutex;
 use tokio::{
     io::{AsyncReadExt, AsyncWriteExt},
     net::{
-        TcpListener, TcpSocket, TcpStream,
+        TcpListener, TcpStream,
         tcp::{OwnedReadHalf, OwnedWriteHalf},
     },
     runtime::{self, Runtime},
@@ -28,23 +28,6 @@ pub static PROXY_RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
 /// Listens on a free port, in that runtime.
 pub async fn listen() -> TcpListener {
     PROXY_RUNTIME.spawn(TcpListener::bind("127.0.0.1:0")).await.unwrap().unwrap()
-}
-
-/// Reserves a free port while it lives. A server that is given the number can still listen on it;
-/// until then, connections are refused.
-pub struct Port(TcpSocket);
-
-impl Port {
-    pub fn take() -> Self {
-        let socket = TcpSocket::new_v4().unwrap();
-        socket.set_reuseaddr(true).unwrap();
-        socket.bind("127.0.0.1:0".parse().unwrap()).unwrap();
-        Self(socket)
-    }
-
-    pub fn number(&self) -> u16 {
-        self.0.local_addr().unwrap().port()
-    }
 }
 
 /// What the proxy does with commands.

@@ -9,8 +9,9 @@ use redis::{FromRedisValue, RedisResult};
 use serde_json::Value;
 
 use crate::support::{
-    locklab_server::{Server, until},
-    proxy::Port,
+    locklab_server::Server,
+    polling::until,
+    port::Port,
     redis_server::{connect, redis_strategies},
     standalone_redis::StandaloneRedis,
 };

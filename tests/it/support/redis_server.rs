@@ -14,8 +14,10 @@ use nix::sys::signal::Signal;
 use redis::{AsyncConnectionConfig, RedisResult, aio::MultiplexedConnection};
 
 use crate::support::{
-    locklab_server::{Server, until},
-    proxy::{Port, Proxy},
+    locklab_server::Server,
+    polling::until,
+    port::Port,
+    proxy::Proxy,
     server_pool::{PooledServer, ServerPool},
     timeouts::BACKEND_TIMEOUT,
 };
@@ -65,7 +67,8 @@ impl Redis {
 
     /// Disables authentication on a started Redis.
     async fn open(redis: Result<Embedded, EmbeddedError>) -> Self {
-        let redis = redis.expect("the tests need a real redis-server; `make test` installs it");
+        let redis =
+            redis.expect("the tests need a real redis-server; `make install-test` installs it");
         until("it lets everybody in", async || {
             let Ok(mut conn) = connect(&redis.url()).await else { return false };
             let mut open = redis::cmd("CONFIG");

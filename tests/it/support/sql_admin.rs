@@ -2,7 +2,7 @@
 
 use sqlx::Executor;
 
-use crate::support::{backends::Backends, locklab_server::until};
+use crate::support::{backends::Backends, polling::until};
 
 /// One of the two databases.
 pub struct SqlAdmin {

@@ -23,7 +23,7 @@ use sqlx::{Connection, MySqlConnection, PgConnection, mysql::MySql as InMySql};
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    locklab_server::until,
+    polling::until,
     server_pool::{PooledServer, ServerPool, start_detached},
     timeouts::{BACKEND_TIMEOUT, DEADLINE},
 };
@@ -56,7 +56,7 @@ async fn start_postgres(settings: &[&str]) -> Embedded {
     let trust_rules =
         ["all", "replication"].map(|what| format!("host {what} all 127.0.0.1/32 trust"));
     let server = locklab_embedded::postgres::start_with(&trust_rules.join("\n"), settings).await;
-    server.expect("the tests need a real PostgreSQL; `make test` installs it")
+    server.expect("the tests need a real PostgreSQL; `make install-test` installs it")
 }
 
 /// The URL of a server for a user who needs no password.
@@ -69,7 +69,8 @@ fn as_user(user: &str, server: &Embedded) -> String {
 /// Starts a server whose `root` needs no password.
 async fn start_mysql(settings: &[&str]) -> Embedded {
     let server = locklab_embedded::mysql::start_with(settings).await;
-    let server = server.expect("the tests need a real MariaDB or MySQL; `make test` installs it");
+    let server =
+        server.expect("the tests need a real MariaDB or MySQL; `make install-test` installs it");
     let mut conn = MySqlConnection::connect(&server.url()).await.unwrap();
     let socket: String = sqlx::query_scalar("SELECT @@socket").fetch_one(&mut conn).await.unwrap();
     let url = format!("mysql://root@localhost/locklab?socket={socket}");

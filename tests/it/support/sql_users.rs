@@ -4,11 +4,11 @@ use std::{fs, path::Path};
 
 use locklab_locks::token::OwnerToken;
 
-use crate::support::sql_database::Database;
+use crate::support::{repository::ROOT, sql_database::Database};
 
 /// The statements of a section of docs/servers.md that begin so, for this user and this database.
 pub fn documented_statements(section: &str, prefix: &str, user: &str, database: &str) -> String {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/servers.md");
+    let path = Path::new(ROOT).join("docs/servers.md");
     let text = fs::read_to_string(path).unwrap();
     let (_, section) = text.split_once(&format!("\n## {section}\n")).unwrap();
     let section = section.split("\n## ").next().unwrap();

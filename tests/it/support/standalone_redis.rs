@@ -7,10 +7,7 @@ use serde_json::Value;
 use tempfile::NamedTempFile;
 use tokio::process::{Child, Command};
 
-use crate::support::{
-    locklab_server::{Server, until},
-    proxy::Port,
-};
+use crate::support::{locklab_server::Server, polling::until, port::Port};
 
 pub const UP: &str = "locklab_backend_up{backend=\"redis\"}";
 

@@ -14,7 +14,7 @@ use locklab_shop::{
 };
 use tokio::time::Duration;
 
-use crate::support::locklab_server::until;
+use crate::support::polling::until;
 
 const LONG: Duration = Duration::from_secs(60);
 

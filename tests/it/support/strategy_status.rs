@@ -2,10 +2,7 @@
 
 use serde_json::Value;
 
-use crate::support::{
-    binary::list,
-    locklab_server::{Server, until},
-};
+use crate::support::{binary::list, locklab_server::Server, polling::until};
 
 impl Server {
     /// What `/strategies` says of one of them.

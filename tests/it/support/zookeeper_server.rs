@@ -23,7 +23,7 @@ use zookeeper_client::{Acls, Client, CreateMode, Error};
 
 use crate::support::{
     backends::Backends,
-    locklab_server::until,
+    polling::until,
     proxy::PROXY_RUNTIME,
     redis_server::Redis,
     server_pool::start_detached,
@@ -36,7 +36,7 @@ static SHARED: LazyLock<Embedded> = LazyLock::new(|| start_detached(start));
 /// One server behaves like three, and starts faster.
 async fn start() -> Embedded {
     let servers = locklab_embedded::zookeeper::start(1).await;
-    servers.expect("the tests need a real ZooKeeper; `make test` installs it").remove(0)
+    servers.expect("the tests need a real ZooKeeper; `make install-test` installs it").remove(0)
 }
 
 /// Opens a session, optionally as `user:password`. It runs on a separate runtime, so that its

@@ -8,7 +8,8 @@ use thirtyfour::{By, Key};
 
 use crate::support::{
     browser::Browser,
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     repository::{files, read},
 };
 

@@ -7,7 +7,8 @@ use tokio::time::Duration;
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
     redis_server::Redis,
     timeouts::{SHORT_REDIS_TIMEOUT, SHORT_TIMEOUT},
 };

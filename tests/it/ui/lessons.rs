@@ -6,7 +6,8 @@ use serde_json::Value;
 use crate::support::{
     backends::Backends,
     binary::{list, usage_error},
-    locklab_server::{Server, until},
+    locklab_server::Server,
+    polling::until,
 };
 
 /// A finished race.

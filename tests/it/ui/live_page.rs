@@ -8,7 +8,8 @@ use thirtyfour::By;
 use crate::support::{
     browser::Browser,
     held_purchase::hold_at,
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
+    polling::until,
     redis_server::Redis,
 };
 

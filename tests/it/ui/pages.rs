@@ -7,8 +7,9 @@ use reqwest::{Method, StatusCode, header::ACCEPT};
 use serde_json::json;
 
 use crate::support::{
-    browser::Browser,
-    locklab_server::{Server, until},
+    browser::{Browser, FIND_DEFECTS},
+    locklab_server::Server,
+    polling::until,
     repository::read,
 };
 
@@ -104,7 +105,7 @@ async fn pages_are_accessible() {
                faint.style.cssText = 'color: #999; background: #fff; margin: 0';\
                over.style.cssText = 'position: absolute; top: 0; width: 9999px';";
     browser.eval(bad).await;
-    let defects = browser.eval(include_str!("../support/browser/look.js")).await;
+    let defects = browser.eval(FIND_DEFECTS).await;
     for (defect, elements) in defects.as_object().unwrap() {
         assert_ne!(elements, &json!([]), "what is looked for is found: {defect}");
     }

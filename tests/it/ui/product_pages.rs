@@ -2,7 +2,7 @@
 
 use reqwest::StatusCode;
 
-use crate::support::locklab_server::{Server, until};
+use crate::support::{locklab_server::Server, polling::until};
 
 /// The list of products, once it has all these texts. It leaves out audits that take over 2 s.
 async fn list_with(server: &Server, texts: &[&str]) -> String {

@@ -9,7 +9,7 @@ use locklab_shop::strategy::{
 
 use crate::support::{
     backends::Backends,
-    locklab_server::until,
+    polling::until,
     redis_monitor::{Monitor, words},
 };
 

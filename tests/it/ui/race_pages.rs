@@ -7,12 +7,8 @@ use serde_json::json;
 use thirtyfour::{By, Key};
 
 use crate::support::{
-    backends::Backends,
-    binary::command,
-    browser::Browser,
-    locklab_server::{Server, until},
-    redis_server::Redis,
-    static_site::site,
+    backends::Backends, binary::command, browser::Browser, locklab_server::Server, polling::until,
+    redis_server::Redis, static_site::site,
 };
 
 /// From the click to the verdict, which is that of the audit; then the race is played again.

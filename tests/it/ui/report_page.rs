@@ -10,8 +10,8 @@ use serde_json::Value;
 use crate::support::{
     binary::{command, measured, output, text},
     browser::{Browser, chromium},
-    check_command::handwritten,
     cpu_budget::{Share, reserve},
+    repository::{PYTHON, ROOT},
     sample_report,
 };
 
@@ -153,8 +153,8 @@ async fn scenario_reports_are_legible() {
 #[tokio::test]
 #[ignore = "slow"]
 async fn every_layout_is_usable() {
-    let worker = handwritten("get_then_del", 2_000);
-    let worker: Vec<&str> = worker.iter().map(String::as_str).collect();
+    let script = format!("{ROOT}/tests/check/handwritten.py");
+    let worker = ["env", "TTL_MS=2000", PYTHON, "-IS", &script, "get_then_del"];
     let browser = Browser::start().await;
     for (name, flags) in [
         ("check", &[&["--only=late-release", "--"], &worker[..]].concat()[..]),

@@ -18,8 +18,10 @@ use zookeeper_client::{Acl, Acls, CreateMode, Error, Permission};
 
 use crate::support::{
     backends::Backends,
-    locklab_server::{Reply, Server, until},
-    proxy::{Port, listen},
+    locklab_server::{Reply, Server},
+    polling::until,
+    port::Port,
+    proxy::listen,
     redis_server::Redis,
     timeouts::{BACKEND_TIMEOUT, SHORT_TIMEOUT},
     zookeeper_server::{ZooKeeper, session},

@@ -11,8 +11,10 @@ use tokio::{
 use crate::support::{
     binary::usage_error,
     certificates::{Authority, Certificate, assert_certificate_errors_are_reported},
-    locklab_server::{Server, until},
-    proxy::{Port, Proxy},
+    locklab_server::Server,
+    polling::until,
+    port::Port,
+    proxy::Proxy,
     standalone_redis::StandaloneRedis,
     timeouts::{MEDIUM_TIMEOUT, SHORT_TIMEOUT},
 };

@@ -7,8 +7,9 @@ use reqwest::Method;
 use serde_json::{Value, json};
 
 use crate::support::{
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
     openapi_contract::Contract,
+    polling::until,
     redis_server::Redis,
 };
 

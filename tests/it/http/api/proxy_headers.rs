@@ -7,8 +7,9 @@ use reqwest::{Method, Url, header::ACCEPT};
 
 use crate::support::{
     foreign_holder::held,
-    locklab_server::{Reply, Server, until},
+    locklab_server::{Reply, Server},
     openapi_contract::Contract,
+    polling::until,
     repository::read,
 };
 

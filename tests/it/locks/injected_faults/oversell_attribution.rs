@@ -1,7 +1,7 @@
 //! An oversell counts under the strategy that lost the update, whichever strategy sells the unit.
 
-use locklab::lab::HttpLab;
 use locklab_locks::step::Step;
+use locklab_server::lab::HttpLab;
 use locklab_shop::{
     outcome::Outcome,
     product::Product,

@@ -1,7 +1,7 @@
 //! Switching strategies on one product: all of them sell, and stale writes are still rejected.
 
-use locklab::lab::HttpLab;
 use locklab_locks::token::OwnerToken;
+use locklab_server::lab::HttpLab;
 use locklab_shop::{
     audit::Verdict,
     outcome::Outcome,

@@ -12,7 +12,7 @@ use tokio::time::{Duration, timeout};
 
 use crate::support::{
     backends::Backends,
-    locklab_server::until,
+    polling::until,
     redis_server::Redis,
     timeouts::{BACKEND_TIMEOUT, DEADLINE},
 };

@@ -5,7 +5,7 @@ use std::{env, fs, os::unix::fs::PermissionsExt, process::Command};
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::support::{promql::yaml, repository::read};
+use crate::support::repository::{read, yaml};
 
 const TAG: &str = concat!("v", env!("CARGO_PKG_VERSION"));
 
@@ -45,7 +45,7 @@ impl Registry {
     fn run(&self, arguments: &[&str], token: &str) -> Result<(), String> {
         let path = format!("{}:{}", self.0.path().display(), env::var("PATH").unwrap());
         let mut script =
-            Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/scripts/publish-crates"));
+            Command::new(concat!(env!("CARGO_MANIFEST_DIR"), "/../../scripts/publish-crates"));
         script.args(arguments).env("PATH", path).env("CARGO_REGISTRY_TOKEN", token);
         let output = script.output().unwrap();
         if output.status.success() {

@@ -9,7 +9,7 @@ use crate::support::binary::{text, usage_error};
 
 #[test]
 fn help_shows_one_flag_per_question() {
-    let line = locklab::program::command_line();
+    let line = locklab_cli::Cli::command_line();
     let flags = line.find_subcommand("advise").unwrap().get_arguments();
     let shown: Vec<&Arg> = flags.filter(|it| !it.is_hide_set() && !it.is_global_set()).collect();
     let find = |name: &str, question: &str| {

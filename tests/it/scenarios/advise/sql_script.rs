@@ -5,7 +5,7 @@ use sqlx::{AssertSqlSafe, MySqlConnection, PgConnection, Row};
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    locklab_server::until,
+    polling::until,
     repository::read,
     sql_servers::{MySql, Postgres},
 };

@@ -26,7 +26,7 @@ use tokio::{
 use super::cases;
 use crate::support::{
     binary::{command, text},
-    locklab_server::until,
+    polling::until,
 };
 
 const HIDE_CURSOR: &str = "\x1b[?25l";

@@ -4,7 +4,8 @@ use nix::sys::signal::Signal;
 use tokio::time;
 
 use crate::support::{
-    locklab_server::{Reply, assert_sold, until},
+    locklab_server::{Reply, assert_sold},
+    polling::until,
     redis_server::Redis,
     timeouts::DEADLINE,
 };

@@ -11,7 +11,8 @@ use crate::support::{
     backends::Backends,
     foreign_holder::held,
     held_purchase::hold_at,
-    locklab_server::{Reply, Server, assert_sold, until},
+    locklab_server::{Reply, Server, assert_sold},
+    polling::until,
     sql_admin::SqlAdmin,
 };
 

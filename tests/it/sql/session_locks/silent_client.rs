@@ -17,12 +17,8 @@ use locklab_shop::strategy::{server::Store, table::STRATEGIES};
 use tokio::time::{self, Duration};
 
 use crate::support::{
-    backends::Backends,
-    locklab_server::{Server, until},
-    proxy::Proxy,
-    sql_database::Database,
-    sql_servers::MySql,
-    timeouts::DEADLINE,
+    backends::Backends, locklab_server::Server, polling::until, proxy::Proxy,
+    sql_database::Database, sql_servers::MySql, timeouts::DEADLINE,
 };
 
 /// Holders behind a proxy that forwards nothing lose their locks and rows. Live holders keep

@@ -5,10 +5,7 @@ use std::{collections::BTreeSet, fs};
 use clap::Command;
 use locklab::{http, program};
 
-use crate::support::{
-    promql::rules,
-    repository::{files, read, root},
-};
+use locklab_test_support::repository::{files, read, root, rules};
 
 /// What the names of Locklab's variables begin with.
 const VARIABLE_PREFIXES: [&str; 7] =

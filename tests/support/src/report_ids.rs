@@ -2,7 +2,7 @@
 
 use serde_json::Value;
 
-use crate::support::repository;
+use crate::repository;
 
 /// The file that declares the ids.
 pub const PATH: &str = "crates/report/src/ids.txt";

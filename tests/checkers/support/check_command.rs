@@ -11,11 +11,8 @@ use serde_json::Value;
 use crate::support::{
     binary::{self, list, text},
     cpu_budget::{Share, reserve},
+    repository::{PYTHON, ROOT},
 };
-
-pub const ROOT: &str = env!("CARGO_MANIFEST_DIR");
-
-pub const PYTHON: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/.venv/bin/python");
 
 pub const MISTAKES: &str =
     "release,held,race,down,crash,late-release,handover,late-renewal,early-release";

@@ -9,7 +9,10 @@ use std::{
 
 use nix::unistd::{User, geteuid};
 
-use crate::support::check_app_command::{check_app, run, shell};
+use crate::support::{
+    binary::locklab,
+    check_app_command::{check_app, run, shell},
+};
 
 /// Tries a port and a socket, says which of them it reached, and fails.
 const PROBE: &str = "
@@ -35,7 +38,7 @@ async fn commands_reach_only_the_ports_that_are_allowed() {
     let mut commands = vec![check_app(&arguments("--isolate"))];
     if geteuid().is_root() {
         // That user may be unable to read the folder of the build.
-        fs::copy(env!("CARGO_BIN_EXE_locklab"), folder.join("locklab")).unwrap();
+        fs::copy(locklab(), folder.join("locklab")).unwrap();
         let user = User::from_name("nobody").unwrap().unwrap();
         let mut command = shell(&format!("exec ./locklab check-app {}", arguments("--isolate")));
         command.uid(user.uid.as_raw()).gid(user.gid.as_raw()).env("PATH", "/usr/bin:/bin");

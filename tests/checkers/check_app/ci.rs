@@ -4,7 +4,7 @@ use std::{fs, process::Command};
 
 use crate::support::{
     check_app_command::{check_app, run, shell},
-    check_command::ROOT,
+    repository::ROOT,
 };
 
 /// The output, the JUnit report and the step summary of a command that runs on GitHub Actions.

@@ -1,5 +1,6 @@
 //! Runs the `locklab` binary, and reads the reports of its scenarios.
 
+mod build;
 mod deadline;
 
 use std::{
@@ -15,20 +16,19 @@ use serde_json::Value;
 use tempfile::TempDir;
 use tokio::task;
 
-use crate::support::{report_ids::assert_ids, timeouts::timeout_variables};
+pub use self::build::locklab;
+use crate::{report_ids::assert_ids, timeouts::timeout_variables};
 
-/// The log of all retries, which CI prints at its end.
-const RETRY_LOG: &str = concat!(env!("CARGO_TARGET_TMPDIR"), "/retries.txt");
 const RETRIES_MAX: usize = 2;
 
 /// The binary under test, with an environment of its own.
 pub fn command(arguments: &[&str]) -> Command {
-    command_of(env!("CARGO_BIN_EXE_locklab"), arguments)
+    command_of(locklab(), arguments)
 }
 
 /// The binary under test, which receives SIGHUP even if the tests run under `nohup`.
 pub fn command_with_sighup(arguments: &[&str]) -> Command {
-    let mut command = command_of("env", &["--default-signal=HUP", env!("CARGO_BIN_EXE_locklab")]);
+    let mut command = command_of("env", &["--default-signal=HUP", locklab()]);
     command.args(arguments);
     command
 }
@@ -104,7 +104,9 @@ pub fn log_retry(command: &str, reason: &str) {
 
 fn append_retry(test: &str, command: &str, reason: &str) {
     let line = format!("{test}: {command}: {reason}").replace(['\n', '\r'], " ");
-    let mut log = File::options().create(true).append(true).open(RETRY_LOG).unwrap();
+    // CI prints this file at its end.
+    let path = build::profile_folder().with_file_name("tmp/retries.txt");
+    let mut log = File::options().create(true).append(true).open(path).unwrap();
     // A single write, so that the lines of concurrent tests do not interleave.
     log.write_all(format!("{line}\n").as_bytes()).unwrap();
 }

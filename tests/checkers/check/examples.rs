@@ -5,9 +5,9 @@ use std::{fs, path::Path, process::Command};
 use crate::support::{
     binary::{self, text},
     check_command::{
-        ROOT, SHORT_SEARCH, assert_no_mistakes, assert_no_mistakes_with, example, example_with,
+        SHORT_SEARCH, assert_no_mistakes, assert_no_mistakes_with, example, example_with,
     },
-    repository,
+    repository::{self, ROOT},
 };
 
 fn source(language: &str) -> String {

@@ -17,7 +17,7 @@ use crate::support::{
     binary,
     check_app_command::{check_app, run, shell},
     cpu_budget::{Share, reserve},
-    locklab_server::until,
+    polling::until,
     process_tree::words,
     timeouts::DEADLINE,
 };

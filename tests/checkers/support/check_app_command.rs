@@ -5,16 +5,16 @@ use std::{env, process::Command};
 use serde_json::Value;
 
 use crate::support::{
-    binary::{self, list, text},
-    check_command::ROOT,
+    binary::{self, list, locklab, text},
     cpu_budget::{Share, reserve},
     report_ids::assert_ids,
+    repository::ROOT,
 };
 
 /// A shell that finds `locklab` and the test programs' interpreters.
 pub fn shell(script: &str) -> Command {
     let mut command = binary::command_of("sh", &["-c", script]);
-    let binary = env!("CARGO_BIN_EXE_locklab").trim_end_matches("/locklab");
+    let binary = locklab().trim_end_matches("/locklab");
     command.env("PATH", format!("{binary}:{ROOT}/.venv/bin:{}", env::var("PATH").unwrap()));
     command.env("NODE_PATH", format!("{ROOT}/.venv/node/node_modules"));
     command.env("PYTHONDONTWRITEBYTECODE", "1").current_dir(format!("{ROOT}/tests/check-app"));

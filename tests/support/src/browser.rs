@@ -17,15 +17,16 @@ use thirtyfour::{
 };
 use tokio::sync::SemaphorePermit;
 
-use crate::support::{
+use crate::{
     binary::text,
     cpu_budget::{Share, reserve},
-    locklab_server::until,
-    proxy::Port,
+    polling::until,
+    port::Port,
+    repository::ROOT,
 };
 
 /// A script that lists the legibility and usability defects of a page.
-const FIND_DEFECTS: &str = include_str!("browser/look.js");
+pub const FIND_DEFECTS: &str = include_str!("browser/look.js");
 /// Stops live updates, as hiding the tab does.
 const FREEZE: &str = "
     Object.defineProperty(document, 'hidden', { value: true });
@@ -75,7 +76,7 @@ fn driver(port: &Port, temp_dir: &Path) -> Child {
     let mut command = Command::new("chromedriver");
     command.env("TMPDIR", temp_dir);
     command.arg(format!("--port={}", port.number())).stdout(Stdio::piped()).stderr(Stdio::null());
-    let mut process = command.spawn().expect("make test installs chromium-driver");
+    let mut process = command.spawn().expect("`make install-test` installs chromium-driver");
     let mut lines = BufReader::new(process.stdout.take().unwrap()).lines().map_while(Result::ok);
     assert!(lines.any(|line| line.contains("started successfully")), "chromedriver has exited");
     // Read, so that the pipe never fills up.
@@ -143,8 +144,7 @@ impl Browser {
         let screenshot =
             self.driver.cdp().send_raw("Page.captureScreenshot", options).await.unwrap();
         let screenshot = BASE64_STANDARD.decode(screenshot["data"].as_str().unwrap()).unwrap();
-        fs::write(format!("{}/docs/images/{name}.png", env!("CARGO_MANIFEST_DIR")), screenshot)
-            .unwrap();
+        fs::write(format!("{ROOT}/docs/images/{name}.png"), screenshot).unwrap();
     }
 
     /// Evaluates a script once the page has loaded. After a click, it may still be loading.
@@ -234,7 +234,7 @@ pub fn chromium(url: &str, arguments: &[&str]) -> (String, String) {
     browser.args(["--disable-dev-shm-usage", "--no-first-run", "--hide-scrollbars"]);
     browser.arg(format!("--user-data-dir={}", profile.path().display()));
     browser.args(arguments).arg(url);
-    let output = browser.output().expect("make test installs chromium");
+    let output = browser.output().expect("`make install-test` installs chromium");
     let out = text(&output.stdout);
     let log = text(&output.stderr);
     assert!(output.status.success(), "{log}");

@@ -9,7 +9,6 @@ use crate::support::{
         LONG_TTL_MS, MISTAKES, SHORT_PATIENCE, assert_no_mistakes, by_trial, handwritten, report,
         with_verdicts,
     },
-    redis_server::Redis,
     timeouts::BACKEND_TIMEOUT,
 };
 
@@ -112,8 +111,10 @@ async fn suspicious_tokens_and_ttls_get_a_warning() {
 #[ignore = "slow"]
 async fn a_ttl_on_a_hash_field_is_a_lease() {
     let worker = handwritten("ttl_on_hash_field", LONG_TTL_MS);
+    let server = locklab_embedded::redis::start().await.unwrap();
+    let mut client = redis::Client::open(server.url()).unwrap();
     let commands: Vec<Option<redis::Value>> =
-        Redis::start().await.send(&["COMMAND", "INFO", "HSETEX"]).await;
+        redis::cmd("COMMAND").arg(&["INFO", "HSETEX"]).query(&mut client).unwrap();
     if commands[0].is_some() {
         assert_no_mistakes(&worker).await;
     } else {

@@ -7,7 +7,7 @@ use locklab::{http, program};
 use locklab_check::app;
 use serde_json::Value;
 
-use crate::support::{
+use locklab_test_support::{
     report_ids::{self, Declaration},
     repository,
 };

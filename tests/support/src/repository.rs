@@ -5,8 +5,15 @@ use std::{
     path::{Path, PathBuf},
 };
 
+use serde_json::Value;
+
+/// The root of the repository. A test runs in the folder of its own package.
+pub const ROOT: &str = env!("REPOSITORY");
+/// The interpreter that has the packages which `make` installs.
+pub const PYTHON: &str = concat!(env!("REPOSITORY"), "/.venv/bin/python");
+
 pub fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
+    Path::new(ROOT)
 }
 
 /// A file of the project, by its path from the root.
@@ -39,4 +46,20 @@ pub fn readme_block(heading: &str, language: &str) -> String {
     let (_, section) = readme.split_once(&format!("# {heading}\n")).expect(heading);
     let (_, block) = section.split_once(&format!("```{language}\n")).expect(language);
     block.split_once("```").unwrap().0.to_owned()
+}
+
+/// A YAML file of the project.
+pub fn yaml(path: &str) -> Value {
+    yaml_serde::from_str(&read(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
+}
+
+/// Every rule of Prometheus, recording and alerting, in order.
+pub fn rules() -> Vec<Value> {
+    let mut rules = Vec::new();
+    for (path, _) in files("prometheus/rules", "yml") {
+        for group in yaml(&path)["groups"].as_array().unwrap() {
+            rules.extend(group["rules"].as_array().unwrap().iter().cloned());
+        }
+    }
+    rules
 }

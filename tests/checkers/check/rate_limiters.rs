@@ -5,8 +5,9 @@ use serde_json::Value;
 use crate::support::{
     binary::{self, text},
     check_command::{
-        LONG_TTL_MS, PYTHON, by_trial, example_with, handwritten, report, scope, with_verdicts,
+        LONG_TTL_MS, by_trial, example_with, handwritten, report, scope, with_verdicts,
     },
+    repository::PYTHON,
 };
 
 /// Long enough that a burst is short against it, even on a slow machine.

@@ -5,9 +5,9 @@ use std::{env, fs, process::Command};
 use crate::support::{
     binary::text,
     check_command::{
-        MISTAKES, PYTHON, ROOT, SHORT_PATIENCE, by_trial, example, report, results, scope,
-        with_verdicts,
+        MISTAKES, SHORT_PATIENCE, by_trial, example, report, results, scope, with_verdicts,
     },
+    repository::{PYTHON, ROOT},
 };
 
 const LIMITS: &str = "lost-reply,slow,blip,cut,pause,late-write,restart,failover";

@@ -10,7 +10,7 @@ use nix::{
 use crate::support::{
     binary::text,
     check_command::{LONG_TTL_MS, check, handwritten, report, run, scope},
-    locklab_server::until,
+    polling::until,
 };
 
 fn shell(script: &str, arguments: &[String]) -> Vec<String> {

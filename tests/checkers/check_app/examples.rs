@@ -21,12 +21,12 @@ use crate::support::{
     browser::Browser,
     check_app_command::{check_app, report, run, shell, verdict},
     cpu_budget::{Share, reserve},
-    locklab_server::until,
-    proxy::Port,
+    polling::until,
+    port::Port,
     repository,
-    sql_servers::Postgres,
     timeouts::DEADLINE,
 };
+use locklab_embedded::{Embedded, postgres};
 
 /// The framework, the interpreter and the file of each example.
 const SHOPS: [(&str, &str, &str); 4] = [
@@ -201,8 +201,8 @@ async fn exhaustive_the_commands_of_each_example_race_too() {
 }
 
 /// A command that gets the variables of this database, as it would from `check-app`.
-fn with_database(script: &str, shop: &Path, postgres: &Postgres) -> Command {
-    let url = Url::parse(&postgres.url).unwrap();
+fn with_database(script: &str, shop: &Path, postgres: &Embedded) -> Command {
+    let url = Url::parse(&postgres.url()).unwrap();
     let mut command = shell(script);
     command.current_dir(shop).envs([
         ("DATABASE_URL", url.as_str()),
@@ -211,7 +211,7 @@ fn with_database(script: &str, shop: &Path, postgres: &Postgres) -> Command {
         ("DB_PORT", url.port().unwrap().to_string().as_str()),
         ("DB_DATABASE", url.path().trim_start_matches('/')),
         ("DB_USERNAME", url.username()),
-        ("DB_PASSWORD", ""),
+        ("DB_PASSWORD", postgres.password()),
     ]);
     command
 }
@@ -242,7 +242,7 @@ async fn exhaustive_the_page_of_each_example_buys_and_restocks() {
         let folder = tempfile::tempdir().unwrap();
         let shop = write(folder.path(), framework, "postgres").await;
         let browser = Browser::start().await;
-        let postgres = Postgres::shared().await;
+        let postgres = postgres::start().await.unwrap();
         let command = |name: &str| {
             with_database(&format!("exec {interpreter} {file} {name}"), &shop, &postgres)
         };

@@ -1,0 +1,45 @@
+//! Finds the binary, and builds it if it is out of date.
+//!
+//! The test packages do not depend on it, or any change would compile all of them. So Cargo
+//! builds it for `cargo test`, but not for `cargo test --package locklab-lab-tests`.
+
+use std::{env, path::PathBuf, process::Command, sync::LazyLock};
+
+use crate::repository::ROOT;
+
+/// The folder of this test's profile, such as `target/debug`.
+pub fn profile_folder() -> PathBuf {
+    env::current_exe().unwrap().ancestors().nth(2).unwrap().to_owned()
+}
+
+/// The path of the `locklab` binary.
+pub fn locklab() -> &'static str {
+    static PATH: LazyLock<String> = LazyLock::new(|| {
+        // A run of the whole workspace has just built it, and may outlast edits of the sources.
+        if env::var_os("LOCKLAB_TEST_BINARY_IS_BUILT").is_none() {
+            build();
+        }
+        profile_folder().join("locklab").to_str().unwrap().to_owned()
+    });
+    &PATH
+}
+
+fn build() {
+    let folder = profile_folder();
+    let profile = folder.file_name().filter(|name| *name != "debug").unwrap_or("test".as_ref());
+    let mut cargo = Command::new(env!("CARGO"));
+    // Unlike `cargo build`, this selects the features that the tests' dependencies were built with.
+    cargo.args(["test", "--quiet", "--workspace", "--test", "interface", "--no-run"]);
+    cargo.arg("--profile").arg(profile).arg("--target-dir").arg(folder.parent().unwrap());
+    // These describe the test's package, and would make build scripts run again.
+    for (name, _) in env::vars_os() {
+        if ["CARGO_PKG_", "CARGO_MANIFEST_", "OUT_DIR"]
+            .iter()
+            .any(|it| name.to_string_lossy().starts_with(it))
+        {
+            cargo.env_remove(name);
+        }
+    }
+    let output = cargo.current_dir(ROOT).output().unwrap();
+    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+}
