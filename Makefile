@@ -30,7 +30,6 @@ install-run:
 
 # The build toolchain.
 install-build: install-run
-	@scripts/protoc
 
 # The backends of all strategies, and libfaketime for clock steps.
 install-backends: install-build
@@ -158,7 +157,7 @@ install-bench: install-build
 	@scripts/need jq jq
 	@scripts/need curl curl
 
-# Without etcd and ZooKeeper, the first build is shorter and needs no protoc. Once either backend is
+# Without etcd and ZooKeeper, the first build is shorter. Once either backend is
 # requested, they are included in every later build.
 ALL := $(strip $(EMBED)$(LOCKLAB_EMBED)$(ETCD_ENDPOINTS)$(ZOOKEEPER_HOSTS)$(wildcard target/release/.all))
 

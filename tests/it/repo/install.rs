@@ -1,9 +1,16 @@
 //! What the scripts of `make` do when a program is missing.
 
-use std::{env, fs, os::unix::fs::PermissionsExt, process::Output};
+use std::{
+    env, fs,
+    os::unix::fs::PermissionsExt,
+    path::Path,
+    process::{Command, Output},
+};
+
+use serde_json::Value;
 
 use crate::support::{
-    binary::{self, text},
+    binary::{self, list, text},
     repository::root,
 };
 
@@ -51,4 +58,20 @@ fn dashboards_without_docker_point_to_the_live_page() {
     let output = command.output().unwrap();
     assert!(!output.status.success(), "{output:?}");
     assert!(text(&output.stderr).ends_with("http://127.0.0.1:8090/live\n"), "{output:?}");
+}
+
+/// Where protoc is installed, a build would not notice that an update has outdated the saved set.
+#[test]
+fn the_etcd_client_builds_without_protoc() {
+    let mut cargo = Command::new(env!("CARGO"));
+    cargo.args(["metadata", "--locked", "--format-version=1", "--filter-platform=host-tuple"]);
+    let metadata: Value = serde_json::from_slice(&cargo.output().unwrap().stdout).unwrap();
+    let client = list(&metadata, "packages").iter().find(|it| it["name"] == "etcd-client").unwrap();
+    let sources = Path::new(client["manifest_path"].as_str().unwrap()).parent().unwrap();
+    let descriptors = tempfile::NamedTempFile::new().unwrap();
+    // The real protoc rejects this command, which has no input file.
+    let mut protoc = Command::new(root().join(".cargo/protoc"));
+    protoc.arg("-o").arg(descriptors.path()).env("CARGO_PKG_NAME", "etcd-client");
+    assert!(protoc.current_dir(sources).status().unwrap().success(), "see .cargo/protoc");
+    assert!(text(&fs::read(descriptors).unwrap()).contains("LeaseGrantRequest"));
 }
