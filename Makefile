@@ -162,12 +162,15 @@ install-bench: install-build
 ALL := $(strip $(EMBED)$(LOCKLAB_EMBED)$(ETCD_ENDPOINTS)$(ZOOKEEPER_HOSTS)$(wildcard target/release/.all))
 
 QUICK := --release --locked --package locklab --config scripts/quick-build.toml
+# `make binary` also optimizes the checkers. Later builds keep that, so that they do not replace its binary.
+QUICK += $(if $(filter binary,$(MAKECMDGOALS))$(wildcard target/release/.optimized),--config scripts/optimized-check.toml)
 
 run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
 	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
 
 binary: $(if $(ALL),install-build,install-run) ## build target/release/locklab as `make run` does, and also optimize `check-app`
-	cargo build $(QUICK) --config scripts/optimized-check.toml $(if $(ALL),,--no-default-features)
+	cargo build $(QUICK) $(if $(ALL),,--no-default-features)
+	@touch target/release/.optimized
 
 build: install-build ## build target/release/locklab with all features, which etcd and ZooKeeper need
 	cargo build $(QUICK)
