@@ -10,11 +10,12 @@ mod claims;
 use std::{collections::BTreeSet, env, fs, panic, path::Path};
 
 use locklab_check::app;
-use serde_json::Value;
 
 use crate::case::{Case, PROGRAMS, Report};
 
 const FILTER: &str = "LOCKLAB_CASES";
+/// The files that each released version wrote, the oldest last.
+const ACCEPTED_SUFFIXES: [&str; 2] = [".dc5bae83.toml", ".toml"];
 
 fn assert_case(case: &Case) -> Report {
     let Case { name, verdict, .. } = case;
@@ -29,7 +30,7 @@ fn assert_case(case: &Case) -> Report {
         snapshot += &format!("\nplanned pairs:\n  {}\n", report.plan.join("\n  "));
     }
     if report.items("findings").len() > 0 {
-        snapshot += &accepted_entries(case, &runs);
+        snapshot += &entries(&case.judge(&runs, "--accept", None).accepted);
     }
     if report.items("findings").len() > 3 {
         assert!(report.narrow_text.lines().count() <= 120, "{name}:\n{}", report.narrow_text);
@@ -42,16 +43,18 @@ fn assert_case(case: &Case) -> Report {
     settings.bind(|| insta::assert_snapshot!(name.as_str(), snapshot));
 
     // Users have stored such files, so these are never written again.
-    if let Ok(file) = fs::read_to_string(format!("{PROGRAMS}/accepted/{name}.toml")) {
+    let paths = ACCEPTED_SUFFIXES.map(|suffix| format!("{PROGRAMS}/accepted/{name}{suffix}"));
+    let mut files = Vec::from_iter(paths.iter().filter_map(|path| fs::read_to_string(path).ok()));
+    files.dedup_by_key(|file| entries(file).replace('\n', ""));
+    for file in files {
         let Report { json, text, .. } = case.judge(&runs, "", Some(&file));
         assert!(json["result"] == "pass", "{name} does not pass with its file:\n{file}\n{text}");
     }
     report
 }
 
-/// What `--accept` writes, without the comments.
-fn accepted_entries(case: &Case, runs: &Value) -> String {
-    let file = case.judge(runs, "--accept", None).accepted;
+/// An accepted file without its comments and reasons.
+fn entries(file: &str) -> String {
     let lines = file.lines().filter(|line| !line.starts_with('#') && !line.starts_with("reason"));
     lines.flat_map(|line| [line, "\n"]).collect()
 }
@@ -108,7 +111,7 @@ fn every_saved_file_belongs_to_one_case() {
         assert!(names.insert(name.clone()), "two cases are named {name}");
     }
     for (folder, extensions) in [
-        ("accepted", &[".toml"][..]),
+        ("accepted", &ACCEPTED_SUFFIXES[..]),
         ("runs", &[".yaml", ".yaml.gz"]),
         ("snapshots", &[".snap", ".snap.new"]),
     ] {
