@@ -7,6 +7,7 @@ use tempfile::TempDir;
 use crate::support::{
     check_app_command::{check_app, run},
     repository,
+    temp_project::TempProject,
 };
 
 const FILE: &str = "locklab-accepted.toml";
@@ -93,4 +94,27 @@ async fn a_damaged_file_is_refused_with_its_line_and_left_alone() {
     let (code, output) = check(folder.path(), "--accept", "").await;
     assert!(code == 64 && output.contains(&format!("{FILE}, line 2:")), "{code}: {output}");
     assert_eq!(fs::read_to_string(folder.path().join(FILE)).unwrap(), text);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_race_that_is_now_a_leftover_stays_accepted_and_allowed() {
+    let settings = r#"
+        setup = "psql -Xqc 'CREATE TABLE teams (name text); CREATE TABLE users (name text UNIQUE)'"
+        serve = "python sign_up.py"
+        operations.join = { request = "POST /graphql", json = { query = "mutation { signUp }" } }"#;
+    let program = include_str!("../../check-app/suites/sign_up.py");
+    let project = TempProject::new(&[("locklab.toml", settings), ("sign_up.py", program)]);
+    let (code, output) = project.check("--budget 2 --allow race").await;
+    assert!(code == 0 && output.contains("leftover"), "{output}");
+
+    for (table, expected) in [("teams", 0), ("users", 1)] {
+        let entry = format!(
+            "[[finding]]\noperations = ['join']\nverdict = 'race'\ndifferences = ['{table}']\n\
+             statements = ['INSERT teams', 'SELECT users']"
+        );
+        fs::write(project.path().join("locklab-accepted.toml"), entry).unwrap();
+        let (code, output) = project.check("--budget 2").await;
+        assert_eq!(code, expected, "{output}");
+    }
 }

@@ -7,6 +7,7 @@ mod contention;
 pub(crate) mod credibility;
 mod differences;
 pub(crate) mod evidence;
+pub(crate) mod former_harms;
 pub(crate) mod gap;
 pub(crate) mod graph;
 pub(crate) mod harm;

@@ -1,14 +1,15 @@
 //! Describes a finding without lines, ids and values, so that the user can accept it.
 
+use std::collections::BTreeSet;
+
 use crate::{
     app::{
         diagnosis::analysis::Diagnosis,
-        judge::{comparison::record::Source, harm::Harm, outcome::Run},
-        model::{
-            statement::{parsed::Statement, reply::Conflict},
-            step::StepIndex,
+        judge::{
+            baseline::Baseline, comparison::record::Source, former_harms, harm::Harm, outcome::Run,
         },
-        project::{accepted::Fingerprint, operation_pair::OperationPair},
+        model::statement::{parsed::Statement, reply::Conflict},
+        project::accepted::Fingerprint,
     },
     engine::text::shorten,
 };
@@ -17,27 +18,29 @@ pub(crate) fn of(
     harm: &Harm,
     run: &Run,
     diagnosis: &Diagnosis,
-    operations: &OperationPair<'_>,
+    baseline: &Baseline<'_>,
 ) -> Fingerprint {
+    let conflicting = diagnosis.conflicting_steps();
+    let former_harms = former_harms::of(run, baseline);
+    Fingerprint {
+        operations: baseline.operations.routes(),
+        former_operations: baseline.operations.former_routes(),
+        verdict: harm.verdict,
+        differences: subjects(harm),
+        former_harms: former_harms.iter().map(|harm| (harm.verdict, subjects(harm))).collect(),
+        statements: conflicting.iter().map(|step| summary(&run.steps[*step].statement)).collect(),
+        run_statements: run.steps.iter().map(|step| summary(&step.statement)).collect(),
+        error: error(run),
+    }
+}
+
+fn subjects(harm: &Harm) -> BTreeSet<String> {
     let subjects = harm.differences.iter().flat_map(|difference| match difference.source {
         Source::Reply => vec!["reply".to_owned()],
         Source::Redis => vec![without_ids(&difference.name)],
         _ => difference.subjects(),
     });
-    let summaries = |steps: &[StepIndex]| {
-        steps.iter().map(|step| summary(&run.steps[*step].statement)).collect()
-    };
-    let cycles = diagnosis.other_cycles.iter().map(|steps| &steps[..]);
-    let former = Some(&diagnosis.former_culprits[..]).filter(|steps| !steps.is_empty());
-    Fingerprint {
-        operations: operations.routes(),
-        former_operations: operations.former_routes(),
-        verdict: harm.verdict,
-        differences: subjects.collect(),
-        statements: summaries(&diagnosis.conflicting_steps()),
-        alternatives: cycles.chain(former).map(summaries).collect(),
-        error: error(run),
-    }
+    subjects.collect()
 }
 
 /// For example, `UPDATE orders` or `redis SET`.

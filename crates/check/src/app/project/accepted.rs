@@ -30,10 +30,12 @@ pub(crate) struct Fingerprint {
     pub verdict: Verdict,
     /// The tables, columns, keys and calls that differ.
     pub differences: BTreeSet<String>,
+    /// The verdicts and the differences that older entries may have for the run. An entry has none.
+    pub former_harms: Vec<(Verdict, BTreeSet<String>)>,
     /// The verb and the table of each conflicting statement.
     pub statements: BTreeSet<String>,
-    /// The same for each other cycle through the harm. An entry has none.
-    pub alternatives: BTreeSet<BTreeSet<String>>,
+    /// The same for every statement of the failing run. An entry has none.
+    pub run_statements: BTreeSet<String>,
     /// The class of an unhandled error, and the constraint behind it.
     pub error: Option<String>,
 }
@@ -41,13 +43,21 @@ pub(crate) struct Fingerprint {
 impl Fingerprint {
     /// Whether `other` is this finding, and has not grown.
     pub(crate) fn covers(&self, other: &Self) -> bool {
-        (self.operations == other.operations
-            || other.former_operations.as_ref() == Some(&self.operations))
-            && self.error == other.error
-            && self.verdict.includes(other.verdict)
-            && other.differences.is_subset(&self.differences)
-            && (other.statements == self.statements
-                || other.alternatives.contains(&self.statements))
+        let has_operations = self.operations == other.operations
+            || other.former_operations.as_ref() == Some(&self.operations);
+        // Another version may blame other statements of the same run.
+        let has_statements =
+            self.statements.is_subset(&(&other.statements | &other.run_statements));
+        let includes = |verdict: Verdict, differences: &BTreeSet<String>| {
+            self.verdict.includes(verdict) && differences.is_subset(&self.differences)
+        };
+        let has_harm = self.error == other.error && includes(other.verdict, &other.differences);
+        let has_former_harm = self.error.is_none()
+            && other
+                .former_harms
+                .iter()
+                .any(|(verdict, differences)| includes(*verdict, differences));
+        has_operations && has_statements && (has_harm || has_former_harm)
     }
 
     /// As the file has it. The name of a Redis key or of an outside call may contain a secret.
@@ -57,7 +67,12 @@ impl Fingerprint {
         Self {
             differences: mask(&self.differences),
             statements: mask(&self.statements),
-            alternatives: self.alternatives.iter().map(mask).collect(),
+            run_statements: mask(&self.run_statements),
+            former_harms: self
+                .former_harms
+                .iter()
+                .map(|(verdict, it)| (*verdict, mask(it)))
+                .collect(),
             ..self.clone()
         }
     }
@@ -100,6 +115,9 @@ struct EntryTable {
     differences: BTreeSet<String>,
     statements: BTreeSet<String>,
     error: Option<String>,
+    /// The measured read. It restricts only findings with a measurement, so it is skipped here.
+    #[serde(rename = "read")]
+    _read: Option<String>,
 }
 
 /// The entries of the file in the working directory, if there is one.
@@ -111,7 +129,7 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
     let file: AcceptedFile = toml_text::parse(NAME, text)?;
     let entry = |table: Spanned<EntryTable>| {
         let line = toml_text::line_number(text, table.span().start);
-        let EntryTable { reason, operations, verdict, differences, statements, error } =
+        let EntryTable { reason, operations, verdict, differences, statements, error, .. } =
             table.into_inner();
         AcceptedEntry {
             fingerprint: Fingerprint {
@@ -120,7 +138,8 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
                 differences,
                 statements,
                 former_operations: None,
-                alternatives: BTreeSet::new(),
+                former_harms: Vec::new(),
+                run_statements: BTreeSet::new(),
                 error,
             },
             reason,
@@ -189,7 +208,8 @@ mod tests {
             differences: set(differences),
             statements: set(statements),
             former_operations: None,
-            alternatives: BTreeSet::new(),
+            former_harms: Vec::new(),
+            run_statements: BTreeSet::new(),
             error: None,
         }
     }
@@ -215,8 +235,19 @@ mod tests {
         assert!(!entry.covers(&fingerprint(&["a.m", "a.n"], &["SELECT a", "UPDATE a"])));
         let mut other = fingerprint(&["a.n"], &["SELECT c", "UPDATE a"]);
         assert!(!entry.covers(&other));
-        other.alternatives.insert(entry.statements.clone());
+        other.run_statements.extend(entry.statements.clone());
         assert!(entry.covers(&other));
+    }
+
+    #[test]
+    fn an_entry_covers_a_former_verdict_but_not_another_crash() {
+        let entry = fingerprint(&["users"], &["SELECT users"]);
+        let mut finding = fingerprint(&["teams"], &["SELECT users"]);
+        finding.verdict = Verdict::Leftover;
+        assert!(!entry.covers(&finding));
+        finding.former_harms.push((Verdict::Race, entry.differences.clone()));
+        assert!(entry.covers(&finding));
+        assert!(!Fingerprint { error: Some("HTTP 500".to_owned()), ..entry }.covers(&finding));
     }
 
     #[test]

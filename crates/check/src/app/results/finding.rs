@@ -46,8 +46,8 @@ impl Finding {
     }
 }
 
-/// An accepted finding includes only what its entry would, so that it hides no other race in the
-/// same columns.
+/// An accepted finding includes only what its entry would, so that it hides no race with other
+/// statements.
 impl Known for Vec<Finding> {
     fn includes(&self, harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> bool {
         let (accepted, others): (Vec<&Finding>, Vec<&Finding>) =
@@ -56,12 +56,8 @@ impl Known for Vec<Finding> {
             return true;
         }
         !accepted.is_empty() && {
-            let fingerprint = fingerprint::of(
-                harm,
-                run,
-                &analysis::diagnose(harm, run, baseline),
-                &baseline.operations,
-            );
+            let fingerprint =
+                fingerprint::of(harm, run, &analysis::diagnose(harm, run, baseline), baseline);
             let has_entry =
                 |it: &Fingerprint| baseline.operations.project.accepted_entry(it).is_some();
             let mut known = accepted.iter().map(|finding| &finding.fingerprint);

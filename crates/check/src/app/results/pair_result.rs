@@ -182,12 +182,14 @@ impl<'a> PairResult<'a> {
     fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
         let operations = &self.baseline.operations;
         let diagnosis = analysis::diagnose(&harm, &run, &self.baseline);
-        let fingerprint = fingerprint::of(&harm, &run, &diagnosis, operations);
+        let fingerprint = fingerprint::of(&harm, &run, &diagnosis, &self.baseline);
+        let was_allowed = |(verdict, _): &(_, _)| operations.project.allowed.contains(verdict);
         let severity = match operations.project.severity(harm.verdict) {
             Severity::Note => Severity::Note,
             _ if is_accepted || operations.project.accepted_entry(&fingerprint).is_some() => {
                 Severity::Accepted
             }
+            _ if fingerprint.former_harms.iter().any(was_allowed) => Severity::Warning,
             severity => severity,
         };
         Finding {

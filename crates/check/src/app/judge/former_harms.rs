@@ -1,0 +1,36 @@
+//! What an earlier version reported for the same run. Users have accepted and allowed findings
+//! under those verdicts.
+
+use crate::app::{
+    judge::{baseline::Baseline, harm::Harm, outcome::Run},
+    model::{exchange::Exchange, ids::Role, plan::Experiment, verdict::Verdict},
+};
+
+/// The harms that a run may have if a refusal inside a 200 counts as a success. Both operations
+/// then succeed, so the run is compared with the orders that have both.
+pub(crate) fn of(run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
+    let has_refusal_in_body =
+        |run: &Run| run.outcome.refusals.keys().any(|role| is_refused_in_body(run, *role));
+    let is_affected = baseline.serial.iter().chain([run]).any(has_refusal_in_body);
+    let both_succeeded = run.outcome.refusals.keys().all(|role| is_refused_in_body(run, *role));
+    let is_interleaving = baseline.operations.experiment(run) == Experiment::Interleave;
+    if !(is_affected && both_succeeded && is_interleaving) {
+        return Vec::new();
+    }
+
+    let sample = run.outcome.sample();
+    let orders = || baseline.references.all.iter().filter(|order| order.is_complete());
+    match orders().find(|order| order.pattern.matches(sample, false)) {
+        // With the right data, it was only a warning, which must not cover a crash.
+        Some(_) if !run.outcome.errors.is_empty() => Vec::new(),
+        Some(order) => vec![Harm::new(Verdict::Reply, Vec::new(), order)],
+        None => orders()
+            .map(|order| Harm::new(Verdict::Race, order.pattern.differences(sample, false), order))
+            .collect(),
+    }
+}
+
+fn is_refused_in_body(run: &Run, role: Role) -> bool {
+    let is_refusal = |response: &Exchange| response.is_ok() && !response.rpc_errors().is_empty();
+    run.exchanges_of(role).next_back().is_some_and(is_refusal)
+}
