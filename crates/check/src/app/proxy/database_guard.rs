@@ -35,6 +35,8 @@ pub(crate) struct DatabaseGuard {
     /// Those that Locklab or a command has created, or has tried to.
     owned: Mutex<BTreeSet<String>>,
     foreign: Mutex<BTreeSet<String>>,
+    /// The roles that a command has created, or has tried to.
+    roles: Mutex<BTreeSet<String>>,
     refusal: SetOnce<String>,
 }
 
@@ -50,6 +52,7 @@ impl DatabaseGuard {
             inventory,
             owned: Mutex::default(),
             foreign: Mutex::default(),
+            roles: Mutex::default(),
             refusal: SetOnce::new(),
         }
     }
@@ -94,11 +97,24 @@ impl DatabaseGuard {
 
     /// Tools connect to these to look for a database, or to create one.
     fn is_readable(&self, name: &str) -> bool {
+        name == self.url_database || self.is_system(name)
+    }
+
+    /// Whether the role is the check's own, which it becomes by being created.
+    fn claim_role(&self, name: &str, access: Access) -> bool {
+        let mut roles = self.roles.lock();
+        if access == Access::Create {
+            roles.insert(name.to_owned());
+        }
+        roles.contains(name)
+    }
+
+    fn is_system(&self, name: &str) -> bool {
         let system: &[&str] = match self.dialect {
             Dialect::Postgres => &["postgres", "template1"],
             Dialect::Mysql => &["information_schema", "mysql", "performance_schema", "sys"],
         };
-        name == self.url_database || system.iter().any(|other| self.is_same(name, other))
+        system.iter().any(|other| self.is_same(name, other))
     }
 
     /// MySQL may be configured to ignore case.
@@ -140,9 +156,10 @@ impl ConnectionGuard {
         self.last_read_only.clone_from(&self.read_only);
         let mut needs_writes = false;
         for statement in references::of(sql, self.server.dialect) {
-            if let Some(name) =
-                self.read_only.as_ref().filter(|_| statement.effect == Effect::Write)
-            {
+            let is_own_role =
+                statement.role.is_some_and(|(name, access)| self.server.claim_role(&name, access));
+            let writes = statement.effect == Effect::Write && !is_own_role;
+            if let Some(name) = self.read_only.as_ref().filter(|_| writes) {
                 return Err(self.refuse(name, Access::Write));
             }
             for (name, access) in &statement.databases {
@@ -174,6 +191,8 @@ impl ConnectionGuard {
             // The server does not create a database that exists.
             (_, false) | (Access::Create, true) => {}
             (Access::Read, true) if server.is_readable(name) => {}
+            // `mysqldump --routines` locks `mysql.proc`.
+            (Access::Lock, true) if server.is_system(name) => {}
             (Access::Use, true) if server.is_readable(name) => {
                 self.read_only = Some(name.to_owned());
                 self.last_read_only.clone_from(&self.read_only);

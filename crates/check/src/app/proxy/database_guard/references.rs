@@ -23,6 +23,8 @@ pub(super) enum Access {
     Read,
     #[strum(to_string = "write to")]
     Write,
+    /// MySQL's `LOCK TABLES … READ`.
+    Lock,
     Create,
     Replace,
     Alter,
@@ -41,6 +43,8 @@ pub(super) enum Effect {
 pub(super) struct References {
     pub effect: Effect,
     pub databases: Vec<(String, Access)>,
+    /// The role that it creates, alters or drops. A role belongs to no database.
+    pub role: Option<(String, Access)>,
 }
 
 /// The references of each statement.
@@ -138,13 +142,34 @@ impl Tokens<'_> {
                     .filter(|_| self.is(0, "use") && depth == 0)
                     .map(|name| (name, Access::Use)),
             );
-            databases.extend(self.qualifiers(effect));
+            let is_read_lock =
+                self.is(0, "lock") && !self.tokens.iter().any(|it| is_any(it, "write"));
+            let qualifiers = self.qualifiers(effect).into_iter();
+            databases
+                .extend(qualifiers.map(|(name, access)| {
+                    (name, if is_read_lock { Access::Lock } else { access })
+                }));
         }
         if depth < DEPTH_MAX && (depth > 0 || self.is(0, "do execute prepare set")) {
             let nested = self.dynamic_sql().flat_map(|sql| at_depth(&sql, self.dialect, depth + 1));
             databases.extend(nested.flat_map(|statement| statement.databases));
         }
-        References { effect, databases }
+        References { effect, databases, role: self.role() }
+    }
+
+    fn role(&self) -> Option<(String, Access)> {
+        let is_mapping = self.is(2, "mapping") && self.is(3, "for if");
+        if !self.is(1, "group role user") || is_mapping {
+            return None;
+        }
+        let index = (2..self.tokens.len()).find(|index| !self.is(*index, "if not exists"))?;
+        let name = self.name(index).or_else(|| unquoted(self.tokens[index]))?;
+        let may_name_others = self.tokens.contains(&",") && !self.is(index + 1, "set");
+        match self.tokens[0].to_lowercase().as_str() {
+            "create" => Some((name, Access::Create)),
+            "alter" | "drop" if !may_name_others => Some((name, Access::Alter)),
+            _ => None,
+        }
     }
 
     fn is_read(&self) -> bool {

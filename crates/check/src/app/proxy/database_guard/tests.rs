@@ -30,6 +30,8 @@ async fn mysql_tells_a_database_from_a_table_of_its_name() {
         INSERT INTO shop VALUES ('DROP DATABASE shop') ON DUPLICATE KEY UPDATE shop.n = 1
         DELETE shop.* FROM own.shop WHERE own.shop.id = 1
         INSERT INTO t SELECT * FROM ci.t, INFORMATION_SCHEMA.tables
+        LOCK TABLES mysql.proc READ, t READ LOCAL
+        USE mysql; CREATE USER IF NOT EXISTS 'app'@'%' IDENTIFIED BY 'x'
         SET @host = 'shop.example'
         DROP DATABASE own; CREATE DATABASE own; USE own; ALTER DATABASE CHARACTER SET utf8mb4";
     let refused = "SELECT 1; use `shop`
@@ -49,6 +51,9 @@ async fn mysql_tells_a_database_from_a_table_of_its_name() {
         SELECT NEXTVAL(shop.ids)
         WITH a AS (SELECT 1) DELETE FROM ci.t
         DELETE FROM mysql.user
+        LOCK TABLES mysql.proc WRITE
+        LOCK TABLES ci.t READ
+        LOCK TABLES shop.t READ
         PREPARE s FROM 'DELETE FROM shop.t'
         USE ci; DELETE FROM t
         USE ci; ALTER DATABASE CHARACTER SET latin1";
@@ -74,12 +79,17 @@ async fn a_maintenance_database_allows_only_reads_and_new_databases() {
     let allowed =
         "SET TIME ZONE 'UTC'; BEGIN; SELECT replace(datname, 'a', '') FROM pg_database; END
         SHOW transaction_read_only
+        CREATE ROLE app NOSUPERUSER LOGIN; ALTER USER app PASSWORD 'x'; DROP ROLE IF EXISTS app
         CREATE DATABASE new; GRANT ALL ON DATABASE new TO ann; DROP DATABASE new";
     let refused = "CREATE TABLE t (a int)
         ALTER TABLE t DROP database CASCADE
         WITH a AS (DELETE FROM t RETURNING 1) SELECT 1
         SET default_transaction_read_only = off
         BEGIN READ WRITE
+        ALTER ROLE ann PASSWORD 'x'
+        CREATE ROLE app; DROP ROLE app, ann
+        CREATE ROLE app; ALTER ROLE app IN DATABASE shop SET a.b = 1
+        CREATE USER MAPPING FOR ann SERVER other
         DROP DATABASE ci";
     for database in ["postgres", "ci"] {
         assert_guarded(Dialect::Postgres, database, allowed, refused).await;
