@@ -97,7 +97,7 @@ install-check:
 	@scripts/pypi limits limits==5.8.0
 	@scripts/need curl curl
 	@scripts/need psql postgresql-client
-	@scripts/need mariadb mariadb-client-core
+	@scripts/need mariadb-dump mariadb-client
 	@scripts/pypi django Django==5.2.20
 	@scripts/pypi psycopg 'psycopg[binary]==3.3.11'
 	@scripts/pypi pymysql 'PyMySQL[rsa]==1.2.4'

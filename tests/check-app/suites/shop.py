@@ -5,6 +5,7 @@ with a slash before its name it runs as a request, and otherwise directly.
 """
 
 import os
+import subprocess
 import sys
 from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -59,6 +60,16 @@ def drop_tables():
 
 def recreate_database():
     sql(f"DROP DATABASE {NAME}", f"CREATE DATABASE {NAME}", database=None)
+
+
+def dump():
+    command = "mariadb-dump -h$DB_HOST -P$DB_PORT -u$DB_USER $DB_NAME" if IS_MYSQL else "pg_dump"
+    subprocess.run(f"{command} >dump.sql && ! grep locklab_undo dump.sql", shell=True, check=True)
+
+
+def load_dump():
+    command = "mariadb -u$DB_USER $DB_NAME" if IS_MYSQL else "psql -Xq -v ON_ERROR_STOP=1"
+    subprocess.run(f"{command} <dump.sql", shell=True, check=True)
 
 
 def seed():

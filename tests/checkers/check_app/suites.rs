@@ -163,3 +163,12 @@ async fn exhaustive_huge_rows_are_refused() {
     let (code, output) = record("", "migrate", "upload_eight").await;
     assert!(code == 2 && output.contains("less data") && output.contains("256 MiB"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suite_may_load_its_own_dump() {
+    for flags in ["--db postgres", "--db mysql"] {
+        let result = record(flags, "migrate seed", "dump /like drop_tables load_dump /buy").await;
+        assert_races(&result, &["/like", "/buy"]);
+    }
+}

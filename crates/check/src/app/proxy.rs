@@ -21,6 +21,7 @@ mod socket;
 pub(crate) mod socket_owner;
 mod statement_cache;
 pub(crate) mod stub;
+mod trigger_filter;
 
 use std::{
     net::{Ipv4Addr, SocketAddr},

@@ -21,6 +21,7 @@ use crate::{
             database_guard::ConnectionGuard,
             direct_access::Bypass,
             gate::{Admission, Gate, Queues, Rewrite, Ticket},
+            trigger_filter,
         },
     },
     engine::resp::Closed,
@@ -135,8 +136,11 @@ impl Session {
         self.gate.borrow().rewrite
     }
 
-    /// The text to send instead of this one, while a fix is tried.
+    /// The text to send instead of this one, for a dump or while a fix is tried.
     pub(crate) fn rewritten(&self, text: &[u8], dialect: Dialect) -> Option<String> {
+        if let Some(query) = trigger_filter::filtered(text) {
+            return Some(query);
+        }
         let Rewrite::ForUpdate(label) = self.rewrite()? else { return None };
         let text = str::from_utf8(text).ok()?;
         let statement = self.parse(&[(text.to_owned(), Vec::new())], dialect)?;

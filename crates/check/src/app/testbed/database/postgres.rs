@@ -152,7 +152,8 @@ const QUERIES: Queries = Queries {
            UNION ALL SELECT 'trigger ' || tgrelid::regclass || '.' || tgname,
                 pg_get_triggerdef(t.oid) || CASE tgenabled WHEN 'O' THEN '' ELSE ' ' || tgenabled::text END,
                 relnamespace
-              FROM pg_trigger t JOIN pg_class c ON c.oid = tgrelid WHERE NOT tgisinternal
+              FROM pg_trigger t JOIN pg_class c ON c.oid = tgrelid
+              WHERE NOT tgisinternal OR tgname ~ '^locklab_undo'
             UNION ALL SELECT 'routine ' || oid::regprocedure, md5(prosrc), pronamespace FROM pg_proc
            UNION ALL SELECT 'value ' || t.oid::regtype || '.' || enumlabel, '', typnamespace
            FROM pg_enum JOIN pg_type t ON t.oid = enumtypid
@@ -188,26 +189,36 @@ const QUERIES: Queries = Queries {
 
 /// The log has no sequence, which would change the application's `lastval()`. The function has
 /// Locklab's own settings, so that a row has the same image in every session.
-const CREATE_LOG: &str = "
-CREATE SCHEMA locklab_undo;
-CREATE UNLOGGED TABLE locklab_undo.changes (relation int, delta int, image text);
-CREATE UNLOGGED TABLE locklab_undo.changes_canary AS SELECT 1 AS id;
-CREATE FUNCTION locklab_undo.record_change() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
+fn create_log(schema: &str) -> String {
+    format!(
+        "
+CREATE SCHEMA {schema};
+CREATE UNLOGGED TABLE {schema}.changes (relation int, delta int, image text);
+CREATE UNLOGGED TABLE {schema}.changes_canary AS SELECT 1 AS id;
+CREATE FUNCTION {schema}.record_change() RETURNS trigger LANGUAGE plpgsql SECURITY DEFINER
 SET DateStyle FROM CURRENT SET IntervalStyle FROM CURRENT SET TimeZone FROM CURRENT
 SET bytea_output FROM CURRENT SET extra_float_digits FROM CURRENT AS $$
 BEGIN
   IF TG_OP = 'TRUNCATE' THEN
-    EXECUTE format('INSERT INTO locklab_undo.changes SELECT %s, -1, ROW(t.*)::text FROM ONLY %s t',
+    EXECUTE format('INSERT INTO {schema}.changes SELECT %s, -1, ROW(t.*)::text FROM ONLY %s t',
                    TG_ARGV[0], TG_RELID::regclass);
   END IF;
   IF TG_OP IN ('UPDATE', 'DELETE') THEN
-    INSERT INTO locklab_undo.changes VALUES (TG_ARGV[0]::int, -1, OLD::text);
+    INSERT INTO {schema}.changes VALUES (TG_ARGV[0]::int, -1, OLD::text);
   END IF;
   IF TG_OP IN ('UPDATE', 'INSERT') THEN
-    INSERT INTO locklab_undo.changes VALUES (TG_ARGV[0]::int, 1, NEW::text);
+    INSERT INTO {schema}.changes VALUES (TG_ARGV[0]::int, 1, NEW::text);
   END IF;
   RETURN NULL;
-END $$";
+END $$"
+    )
+}
+
+/// `pg_dump` skips internal triggers, and schemas whose names begin with `pg_`. Only a superuser
+/// can create those. Otherwise, a suite could not load its own dump.
+const HIDDEN_SCHEMA: &str = "pg_locklab_undo";
+const HIDE_TRIGGERS: &str =
+    "UPDATE pg_trigger SET tgisinternal = true WHERE tgname ~ '^locklab_undo'";
 
 /// Leaves the database as `CREATE DATABASE` made it, but keeps its settings.
 const DROP_SCHEMAS: &str = "
@@ -223,6 +234,7 @@ pub(super) struct Postgres {
     connection: Connection,
     login: Login,
     address: SocketAddr,
+    log_schema: &'static str,
     /// The images of each small table's rows, in the order in which a scan returns them.
     ordered_seed: BTreeMap<usize, Vec<String>>,
     /// About how many bytes each of those tables has, with its dead rows.
@@ -265,6 +277,7 @@ pub(super) async fn open(login: &Login, address: SocketAddr) -> Fallible<Vec<(St
                 connection,
                 login,
                 address,
+                log_schema: HIDDEN_SCHEMA,
                 ordered_seed: BTreeMap::new(),
                 sizes: BTreeMap::new(),
             },
@@ -288,14 +301,17 @@ impl Database for Postgres {
     }
 
     fn log(&self) -> String {
-        "locklab_undo.changes".to_owned()
+        format!("{}.changes", self.log_schema)
     }
 
     async fn start_log(&mut self, tables: &[Arc<Table>]) -> Fallible<()> {
-        self.connection.query(CREATE_LOG).await?;
+        let is_hidden = self.connection.query("SET allow_system_table_mods = on").await.is_ok();
+        let schema = if is_hidden { HIDDEN_SCHEMA } else { "locklab_undo" };
+        self.log_schema = schema;
+        self.connection.query(&create_log(schema)).await?;
         for (index, table) in tables.iter().enumerate().filter(|(_, table)| !table.is_view) {
             let quoted = &table.quoted;
-            let record = format!("EXECUTE FUNCTION locklab_undo.record_change({index})");
+            let record = format!("EXECUTE FUNCTION {schema}.record_change({index})");
             let sql = format!(
                 "CREATE TRIGGER locklab_undo AFTER INSERT OR UPDATE OR DELETE ON {quoted} \
                  FOR EACH ROW {record}; \
@@ -312,13 +328,21 @@ impl Database for Postgres {
                 self.ordered_seed.insert(index, images.into_iter().map(|[it]| it).collect());
             }
         }
+        if is_hidden {
+            self.connection
+                .query(&format!("{HIDE_TRIGGERS}; RESET allow_system_table_mods"))
+                .await?;
+        }
         Ok(())
     }
 
     async fn stop_log(&mut self) -> Fallible<()> {
         self.ordered_seed.clear();
         self.sizes.clear();
-        self.connection.query("DROP SCHEMA IF EXISTS locklab_undo CASCADE").await.map(drop)
+        self.connection
+            .query(&format!("DROP SCHEMA IF EXISTS {} CASCADE", self.log_schema))
+            .await
+            .map(drop)
     }
 
     fn release(&mut self) {
@@ -424,7 +448,8 @@ impl Database for Postgres {
     fn shift_seed(&mut self, relation: usize, image: &str, count: i64) -> Vec<String> {
         self.ordered_seed.remove(&relation);
         vec![format!(
-            "INSERT INTO locklab_undo.changes VALUES ({relation}, {}, {})",
+            "INSERT INTO {} VALUES ({relation}, {}, {})",
+            self.log(),
             -count,
             quote(image)
         )]
