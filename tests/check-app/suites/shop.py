@@ -156,6 +156,19 @@ def buy():
     sql("INSERT INTO orders (product) SELECT id FROM offers")
 
 
+def create_sequence():
+    sql("CREATE OR REPLACE SEQUENCE ids START WITH 10 NOCACHE")
+
+
+def order_from_sequence():
+    sql("INSERT INTO orders SELECT NEXTVAL(ids), 1 FROM seq_1_to_200")
+
+
+def buy_from_sequence():
+    add("stock", -1)
+    sql("INSERT INTO orders VALUES (NEXTVAL(ids), 1)")
+
+
 def like():
     add("likes", 1)
 

@@ -172,3 +172,11 @@ async fn a_suite_may_load_its_own_dump() {
         assert_races(&result, &["/like", "/buy"]);
     }
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_suite_may_restart_a_sequence_of_mariadb() {
+    let suite = "order_from_sequence /buy_from_sequence create_sequence";
+    let result = record("--db mysql", "migrate seed create_sequence", suite).await;
+    assert_races(&result, &["/buy_from_sequence"]);
+}

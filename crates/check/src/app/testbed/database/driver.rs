@@ -37,6 +37,8 @@ pub(super) struct Queries {
     pub sequences: &'static str,
     /// Each sequence that has been used, whatever its step, with its position and its direction.
     pub used_sequences: &'static str,
+    /// For each sequence that the catalog has no position of, a query like `used_sequences`.
+    pub sequence_queries: Option<&'static str>,
     /// The function that hashes a text to a number.
     pub checksum: &'static str,
     /// Opens a transaction whose reads all see the same state.

@@ -141,6 +141,15 @@ const QUERIES: Queries = Queries {
         ", auto_increment, 1 FROM information_schema.tables WHERE auto_increment > 1 AND table_schema",
         in_scope!()
     ),
+    // Those of MariaDB. The name omits the main database, which may differ between jobs.
+    sequence_queries: Some(concat!(
+        "SELECT CONCAT('SELECT ', QUOTE(name), ', next_not_cached_value, increment >= 0 FROM ', name)
+         FROM (SELECT IF(table_schema = DATABASE(), CONCAT('`', REPLACE(table_name, '`', '``'), '`'), ",
+        quoted_table!(),
+        ") AS name FROM information_schema.tables WHERE table_type = 'SEQUENCE' AND table_schema",
+        in_scope!(),
+        ") AS sequences"
+    )),
     // A trigger cannot truncate.
     callers: concat!(
         "SELECT routine_name, routine_definition FROM information_schema.routines WHERE routine_schema",
@@ -386,7 +395,9 @@ impl Database for Mysql {
     }
 
     fn advance_sequence(&self, tables: &[Arc<Table>], name: &str, position: i64) -> Option<String> {
-        let table = tables.iter().find(|table| table.quoted == name)?;
+        let Some(table) = tables.iter().find(|table| table.quoted == name) else {
+            return name.starts_with('`').then(|| format!("DO SETVAL({name}, {position}, 0)"));
+        };
         let is_wide = |it: &Column| it.is_key && ["int", "bigint"].contains(&it.data_type.as_str());
         let statement = format!("ALTER TABLE {name} AUTO_INCREMENT = {position}");
         table.columns.iter().any(is_wide).then_some(statement)

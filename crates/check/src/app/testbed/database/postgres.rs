@@ -181,6 +181,7 @@ const QUERIES: Queries = Queries {
         FROM pg_sequences WHERE increment_by = 1 AND max_value >= 2147483647",
     used_sequences: "SELECT format('%I.%I', schemaname, sequencename), last_value, sign(increment_by)
         FROM pg_sequences WHERE last_value IS NOT NULL",
+    sequence_queries: None,
     checksum: "hashtext",
     begin_snapshot: "BEGIN ISOLATION LEVEL REPEATABLE READ",
     sessions: "SELECT pid FROM pg_stat_activity",

@@ -328,9 +328,13 @@ impl Store {
 
     /// Raises the marks to the present positions.
     pub(crate) async fn mark_sequences(&mut self, marks: &mut HighWaterMarks) -> Fallible<()> {
-        for [name, position, direction] in
-            self.select(self.database.queries().used_sequences).await?
-        {
+        let mut sequences = self.select(self.database.queries().used_sequences).await?;
+        if let Some(queries) = self.database.queries().sequence_queries {
+            for [query] in self.select(queries).await? {
+                sequences.extend(self.database.connection().texts(&query).await?);
+            }
+        }
+        for [name, position, direction] in sequences {
             // A sequence of MySQL is named by its table, whose database may differ between jobs.
             let table = self.tables.iter().find(|table| table.quoted == name);
             let Ok(position) = position.parse() else { continue };
