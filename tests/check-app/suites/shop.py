@@ -169,6 +169,11 @@ def buy_from_sequence():
     sql("INSERT INTO orders VALUES (NEXTVAL(ids), 1)")
 
 
+def buy_while_few_are_sold():
+    if sql("SELECT * FROM sales") == [(2,)]:
+        buy()
+
+
 def like():
     add("likes", 1)
 

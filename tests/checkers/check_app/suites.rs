@@ -180,3 +180,14 @@ async fn a_suite_may_restart_a_sequence_of_mariadb() {
     let result = record("--db mysql", "migrate seed create_sequence", suite).await;
     assert_races(&result, &["/buy_from_sequence"]);
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_checkpoint_has_its_materialized_view_or_says_so() {
+    let setup = "migrate seed create_routines";
+    let result = record("", setup, "/buy_while_few_are_sold note").await;
+    assert_races(&result, &["/buy_while_few_are_sold"]);
+    assert!(!result.1.contains("the reads of sales"), "{}", result.1);
+    let (_, output) = record("", setup, "buy /like note").await;
+    assert!(output.contains("the reads of sales: this materialized view"), "{output}");
+}

@@ -42,6 +42,7 @@ const ONE_WAY_ROUND: usize = 4;
 /// Likewise for the requests that seem to write only in passing.
 const INCIDENTAL_ROUND: usize = 6;
 
+const STALE_VIEW: &str = "this materialized view was out of date before some requests, and their checks saw it refreshed. Let only the setup refresh it";
 const ONLY_INCIDENTAL: &str = "the recorded requests seem to have changed only sessions, so the client may not have logged in. If these are the requests to check, select them with --only";
 
 impl<'a> Check<'a> {
@@ -92,6 +93,9 @@ impl<'a> Check<'a> {
         }
         let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
         selection.summary.checked = checked.map(|(selected, _)| selected.name.clone()).collect();
+        for view in &self.runners[0].testbed.checkpoints.unrestored_views {
+            selection.summary.leave_out(&format!("the reads of {view}"), STALE_VIEW);
+        }
         self.result.recording = Some(selection.summary);
         Ok(())
     }

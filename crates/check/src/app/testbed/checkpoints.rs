@@ -14,7 +14,9 @@ use crate::app::{
     model::table::Table,
     project::recorded_request::CheckpointId,
     testbed::{
-        database::{schema::Schema, store::HighWaterMarks, undo_rows::RowDelta},
+        database::{
+            schema::Schema, store::HighWaterMarks, undo_rows::RowDelta, views::ViewChecksums,
+        },
         files::FileSnapshot,
         redis_dump::RedisDump,
     },
@@ -31,6 +33,7 @@ pub(super) struct Checkpoint {
     pub(super) schemas: Rc<[Schema]>,
     /// Why its state cannot be brought back.
     pub(super) loss: Option<String>,
+    pub(super) views: ViewChecksums,
     pub(super) keys: RedisDump,
     pub(super) files: FileSnapshot,
     /// The bytes that it does not share with the checkpoint before.
@@ -50,6 +53,8 @@ pub(crate) struct Checkpoints {
     pub(super) sequences: Vec<HighWaterMarks>,
     /// Whether the schema has changed since the setup.
     pub(super) has_migrated: bool,
+    /// The materialized views that some checkpoint lacks the rows of.
+    pub unrestored_views: BTreeSet<String>,
 }
 
 impl Checkpoints {

@@ -15,3 +15,4 @@ pub(crate) mod server;
 pub(crate) mod store;
 pub(crate) mod templates;
 pub(crate) mod undo_rows;
+pub(crate) mod views;

@@ -30,6 +30,7 @@ impl Testbed<'_> {
         self.checkpoints.sequences.resize_with(self.stores.len(), HighWaterMarks::default);
         self.checkpoints.present.schemas = self.save_schemas().await;
         self.checkpoints.contents = self.read_contents().await?.map(Rc::new);
+        self.note_views().await?;
         self.context.files.borrow_mut().begin_recording();
         self.gate().begin_recording(Slot::A);
         Ok(())
@@ -61,6 +62,7 @@ impl Testbed<'_> {
         let bypass = self.take_bypass();
         if bypass > Bypass::None {
             self.follow_bypass(bypass).await.map_err(|Inconclusive(reason)| Inconclusive(format!("cannot follow a migration or a TRUNCATE: {reason}. Check that the client and the application end their transactions")))?;
+            self.note_views().await?;
         }
         let Checkpoints { present, contents, .. } = &mut self.checkpoints;
         for (number, store) in self.stores.iter_mut().enumerate() {
@@ -235,6 +237,20 @@ impl Testbed<'_> {
         for store in &mut self.stores {
             store.restore(is_ignored).await?;
             store.order_rows().await?;
+        }
+        self.restore_views(target).await
+    }
+
+    async fn note_views(&mut self) -> Fallible<()> {
+        let checksums = try_join_all(self.stores.iter_mut().map(Store::view_checksums)).await?;
+        self.checkpoints.present.views = checksums.into_iter().flatten().collect();
+        Ok(())
+    }
+
+    async fn restore_views(&mut self, target: CheckpointId) -> Fallible<()> {
+        let Checkpoints { kept, unrestored_views, .. } = &mut self.checkpoints;
+        for store in &mut self.stores {
+            unrestored_views.extend(store.restore_views(&kept[&target].views).await?);
         }
         Ok(())
     }

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, sync::Arc};
 use crate::{
     app::{
         model::table::Table,
-        testbed::database::{driver::Definition, store::Store, undo_rows::RowDelta},
+        testbed::database::{driver::Definition, store::Store, undo_rows::RowDelta, views},
     },
     engine::inconclusive::{Fallible, Inconclusive},
 };
@@ -116,14 +116,11 @@ impl Store {
         Ok(())
     }
 
-    /// In the order of their creation, which a dump makes that of their dependencies.
     async fn refresh_views(&mut self, schema: &Schema) -> Fallible<()> {
         if schema.tables.iter().all(|table| !table.is_view) {
             return Ok(());
         }
-        let views = "SELECT format('%s.%I', relnamespace::regnamespace, relname) FROM pg_class \
-            WHERE relkind = 'm' ORDER BY oid";
-        for [view] in self.select(views).await? {
+        for [view] in self.select(views::IN_ORDER).await? {
             if schema.tables.iter().any(|table| table.quoted == view) {
                 self.execute(&format!("REFRESH MATERIALIZED VIEW {view}")).await?;
             }

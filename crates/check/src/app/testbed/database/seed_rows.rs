@@ -215,7 +215,7 @@ impl Store {
         self.database.reload_seed(&self.tables, &relations).await
     }
 
-    async fn checksum(&mut self, relation: usize) -> Fallible<Vec<Row>> {
+    pub(super) async fn checksum(&mut self, relation: usize) -> Fallible<Vec<Row>> {
         let images = self.database.select_images(&self.tables[relation]);
         let hash = self.database.queries().checksum;
         let sql = format!(
