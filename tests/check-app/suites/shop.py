@@ -174,6 +174,22 @@ def buy_while_few_are_sold():
         buy()
 
 
+def reset():
+    sql("DELETE FROM orders", "DELETE FROM products", "INSERT INTO products VALUES (1, 7, 0)")
+
+
+def replace_notes(text):
+    sql("DELETE FROM orders", "DELETE FROM notes", f"INSERT INTO notes VALUES ('{text}')")
+
+
+def put_notes():
+    urlopen(f"{os.environ['APP_URL']}/replace_notes", b"soups").close()
+
+
+def add_stock():
+    sql("UPDATE products SET stock = stock + 1")
+
+
 def like():
     add("likes", 1)
 

@@ -191,3 +191,11 @@ async fn a_checkpoint_has_its_materialized_view_or_says_so() {
     let (_, output) = record("", setup, "buy /like note").await;
     assert!(output.contains("the reads of sales: this materialized view"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_request_that_replaces_all_rows_fails_but_a_reset_only_warns() {
+    assert_races(&record("", "migrate seed", "put_notes /add_stock").await, &["/replace_notes"]);
+    let (code, output) = record("", "migrate seed", "/reset /add_stock").await;
+    assert!(code == 0 && output.contains("its findings are warnings"), "{output}");
+}

@@ -76,6 +76,10 @@ impl<'a> OperationPair<'a> {
         self.is_retry || self.has_one_operation() && self.operations[0].is_same_for_both_buyers()
     }
 
+    pub(crate) fn may_be_reset(&self) -> bool {
+        self.operations[0].recorded().is_some_and(|request| request.may_be_reset)
+    }
+
     pub(crate) fn has_prepare(&self) -> bool {
         self.operations.iter().any(|operation| operation.prepare.is_some())
     }

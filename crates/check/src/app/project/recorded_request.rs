@@ -27,6 +27,8 @@ pub(crate) struct RecordedRequest {
     pub is_incidental: bool,
     /// Whether it is the last of several with the same route and statements.
     pub is_repeat: bool,
+    /// Whether it may be the reset of a test suite, which never runs beside another request.
+    pub may_be_reset: bool,
     pub status: u16,
     /// By its status, or by the errors in its body.
     pub is_refused: bool,
@@ -43,7 +45,7 @@ impl fmt::Debug for RecordedRequest {
 impl RecordedRequest {
     /// Whether a check needs it for a verdict. Any other request is a gap if it is not reached.
     pub(crate) fn is_primary(&self) -> bool {
-        !self.is_incidental && !self.is_repeat
+        !self.is_incidental && !self.is_repeat && !self.may_be_reset
     }
 
     pub(crate) fn line(&self) -> String {

@@ -353,7 +353,7 @@ impl Recorder<'_, '_> {
                 "it changes the schema. To check it, make it a named operation".to_owned()
             ));
         }
-        if self.settings.only.is_empty() && fixtures::is_reset(steps) {
+        if bypass == Bypass::Certain && fixtures::empties_tables(steps) {
             return Ok(Err(RESET.to_owned()));
         }
         if bypass == Bypass::Certain {

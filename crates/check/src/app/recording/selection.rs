@@ -18,6 +18,7 @@ use crate::app::{
         settings::RecordingSettings,
     },
     recording::{
+        fixtures::Replacement,
         routes::Routes,
         row_use::{self, RowUse, SharingPair},
         variants,
@@ -34,6 +35,9 @@ const BODIES_MAX: usize = 256 << 20;
 const LEFT_OUT_MAX: usize = 200;
 /// From this many requests that write only one table, the user is told how to leave them out.
 const DOMINANT_MIN: usize = 10;
+
+const POSSIBLE_RESET: &str = "it resets the database, perhaps for a test suite, so it ran only against \
+    itself, and its findings are warnings. If your users send it, select it with --only";
 
 pub(crate) const REPEAT_SUFFIX: &str = " (last)";
 
@@ -100,6 +104,7 @@ pub(crate) struct Selected {
     pub tables: WrittenTables,
     signature: Signature,
     traits: Vec<String>,
+    replacement: Option<Replacement>,
     row_use: RowUse,
 }
 
@@ -273,6 +278,7 @@ impl Selection {
         self.body_bytes += request.body.len();
         self.selected.push(Selected {
             name: name.clone(),
+            replacement: Replacement::of(&request, &run),
             traits: variants::traits(&request, &run.steps, secrets),
             request,
             partner: None,
@@ -314,6 +320,20 @@ impl Selection {
             only.is_empty() || only.iter().any(|wanted| is_it(wanted) || has_route(request, wanted))
         });
         self.summary.filtered += count - self.selected.len();
+        if only.is_empty() {
+            self.mark_resets();
+        }
+    }
+
+    fn mark_resets(&mut self) {
+        let others = self.selected.iter().filter(|selected| selected.replacement.is_none());
+        let written = others.flat_map(|selected| selected.tables.all.clone()).collect();
+        for Selected { request, replacement, .. } in &mut self.selected {
+            request.may_be_reset = replacement.as_ref().is_some_and(|it| it.may_be_reset(&written));
+            if request.may_be_reset {
+                self.summary.leave_out(&request.route, POSSIBLE_RESET);
+            }
+        }
     }
 
     /// Counts the other buyer's request. `is_wanted` is whether the one before it was selected.
@@ -366,7 +386,12 @@ impl Selection {
             .into_iter()
             .map(|pair| SharingPair { indexes: pair.indexes.map(|index| firsts[index]), ..pair });
         let alike = repeats.into_iter().map(with_first).filter(differ);
-        alike.map(|indexes| SharingPair { indexes, may_form_cycle: true }).chain(sharing).collect()
+        let pairs =
+            alike.map(|indexes| SharingPair { indexes, may_form_cycle: true }).chain(sharing);
+        // A run would only show that a reset destroys the work of the other request.
+        pairs
+            .filter(|pair| pair.indexes.iter().all(|index| !request(*index).may_be_reset))
+            .collect()
     }
 
     /// How many of the selected requests are checked first.

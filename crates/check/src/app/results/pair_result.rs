@@ -190,6 +190,7 @@ impl<'a> PairResult<'a> {
                 Severity::Accepted
             }
             _ if fingerprint.former_harms.iter().any(was_allowed) => Severity::Warning,
+            _ if operations.may_be_reset() => Severity::Warning,
             severity => severity,
         };
         Finding {

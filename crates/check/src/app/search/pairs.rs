@@ -195,6 +195,12 @@ impl<'a> Check<'a> {
     fn note_end(&mut self, operations: OperationPair<'a>, end: End) {
         match (end, &mut self.result.recording) {
             (End::Independent, _) => self.result.independent.push(operations),
+            (End::Failed(reason), Some(recording)) if operations.may_be_reset() => {
+                recording.leave_out(
+                    operations.get(Role::A).name.as_deref().unwrap_or_default(),
+                    &reason,
+                );
+            }
             (End::Failed(reason), _) => self.result.unchecked.push((operations, reason)),
             (End::Invalid, Some(recording)) => recording.invalid_pairs += 1,
             (End::Expired(reason), Some(recording)) => {

@@ -219,7 +219,7 @@ pub(super) fn plan<'a>(
     }
     for (operations, round, _) in &mut pairs {
         for request in operations.iter().filter_map(|(_, operation)| operation.recorded()) {
-            if request.is_incidental {
+            if request.is_incidental || request.may_be_reset {
                 *round = INCIDENTAL_ROUND;
             } else if request.is_repeat {
                 *round = SHARED_ROW_ROUND.max(*round);
