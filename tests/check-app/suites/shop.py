@@ -190,6 +190,11 @@ def add_stock():
     sql("UPDATE products SET stock = stock + 1")
 
 
+def import_scan():
+    sql("INSERT INTO notes VALUES (repeat('a', 17 << 20))")
+    like()
+
+
 def like():
     add("likes", 1)
 

@@ -199,3 +199,9 @@ async fn a_request_that_replaces_all_rows_fails_but_a_reset_only_warns() {
     let (code, output) = record("", "migrate seed", "/reset /add_stock").await;
     assert!(code == 0 && output.contains("its findings are warnings"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_race_beside_a_large_write_is_found() {
+    assert_races(&record("", "migrate seed", "/import_scan").await, &["/import_scan"]);
+}

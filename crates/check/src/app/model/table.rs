@@ -1,8 +1,13 @@
 //! Tables and their rows, as text.
 
-use std::sync::Arc;
+use std::{
+    hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
+    sync::Arc,
+};
 
 use serde::{Deserialize, Serialize};
+
+const UNDIGESTED_MAX: usize = 256;
 
 pub(crate) type Row = Vec<Option<String>>;
 
@@ -51,4 +56,19 @@ pub(crate) struct Change {
     pub row: Row,
     /// Negative for a row of the seed that was updated or deleted.
     pub count: i64,
+}
+
+impl Change {
+    /// The bytes of its values.
+    pub(crate) fn size(&self) -> usize {
+        self.row.iter().flatten().map(String::len).sum()
+    }
+
+    /// Replaces each long value with its digest, which still shows whether two values are equal.
+    pub(crate) fn digest_long_values(&mut self) {
+        for value in self.row.iter_mut().flatten().filter(|value| value.len() > UNDIGESTED_MAX) {
+            let digest = BuildHasherDefault::<DefaultHasher>::default().hash_one(&value);
+            *value = format!("<{} bytes, digest {digest:016x}>", value.len());
+        }
+    }
 }

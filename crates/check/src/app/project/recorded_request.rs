@@ -29,6 +29,8 @@ pub(crate) struct RecordedRequest {
     pub is_repeat: bool,
     /// Whether it may be the reset of a test suite, which never runs beside another request.
     pub may_be_reset: bool,
+    /// Whether its runs keep only the digests of long values, to save memory.
+    pub keeps_digests: bool,
     pub status: u16,
     /// By its status, or by the errors in its body.
     pub is_refused: bool,

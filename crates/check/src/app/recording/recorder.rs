@@ -50,10 +50,8 @@ const REQUESTS_MAX: usize = 20_000;
 const YIELDED_MAX: usize = 200;
 /// The entries of the undo log that a checked request may have.
 const ENTRIES_MAX: usize = 50_000;
-/// Every kept run has copies of its rows, so the checked requests that write at least `LARGE_WRITE`
-/// bytes share this many.
-const WRITTEN_MAX: usize = 16 << 20;
-const LARGE_WRITE: usize = 1 << 20;
+/// Their bytes. Two such requests and their undoing must fit in one read of the log.
+const WRITTEN_MAX: usize = 32 << 20;
 /// How many routes get a notice for a server error.
 const FAILED_ROUTES_MAX: usize = 3;
 const OVERLAP: &str =
@@ -73,8 +71,6 @@ struct Recorder<'r, 'a> {
     has_written: bool,
     /// When the last request ended its turn.
     turn_ended_at: Instant,
-    /// What is left of [`WRITTEN_MAX`].
-    write_room: usize,
     /// How much the application had printed when that request began.
     output_offset: usize,
     /// The routes whose server errors were announced.
@@ -104,7 +100,6 @@ pub(crate) async fn record(
         yielded: VecDeque::new(),
         has_written: true,
         turn_ended_at: Instant::now(),
-        write_room: WRITTEN_MAX,
         output_offset: 0,
         failed_routes: BTreeSet::new(),
         follows_static_file: false,
@@ -216,17 +211,11 @@ impl Recorder<'_, '_> {
     /// `partner` is the other buyer's request, in lockstep.
     async fn record_request(&mut self, arrival: Arrival, partner: Option<Arrival>) -> Fallible<()> {
         let observed = self.relay(arrival, false).await?;
-        let values =
-            observed.run.state.changes.iter().flat_map(|change| change.row.iter().flatten());
-        let written: usize = values.map(String::len).sum();
         let name = self
             .selection
             .offer(observed, self.settings, |replaced| self.testbed.checkpoints.keep(replaced));
         if name.is_some() {
             self.testbed.mark_sequences().await?;
-            if written >= LARGE_WRITE {
-                self.write_room = self.write_room.saturating_sub(written);
-            }
         }
         let is_new = self.selection.selected.last().is_some_and(|last| !last.request.is_repeat);
         if let Some(name) = name.as_ref().filter(|_| is_new) {
@@ -372,12 +361,12 @@ impl Recorder<'_, '_> {
         {
             match store.log_size().await? {
                 [0, _] => {}
-                [1..ENTRIES_MAX, bytes] if bytes < self.write_room.max(LARGE_WRITE) => {
+                [1..ENTRIES_MAX, ..WRITTEN_MAX] => {
                     changes.extend(store.changes().await?);
                 }
                 _ => {
                     return Ok(Err(format!(
-                        "it writes more than {ENTRIES_MAX} rows, or more than is left of the {} MiB that large requests share. Record it with less data",
+                        "it writes more than {ENTRIES_MAX} rows or {} MiB. Record it with less data",
                         WRITTEN_MAX >> 20
                     )));
                 }

@@ -10,7 +10,7 @@ use tokio::time::{Duration, Instant};
 
 use crate::app::{
     judge::success,
-    model::{history::History, ids::Role, statement::parsed::Label, step::Step},
+    model::{history::History, ids::Role, statement::parsed::Label, step::Step, table::Change},
     project::{
         ignored_data::Ignored,
         recorded_request::{self, CheckpointId, RecordedRequest},
@@ -31,6 +31,11 @@ use crate::app::{
 /// The most requests that are checked, and the bytes of their bodies.
 const SELECTED_MAX: usize = 300;
 const BODIES_MAX: usize = 256 << 20;
+/// Every kept run has copies of its rows. The requests that write at least `LARGE_WRITE` bytes keep
+/// their values up to the first sum, and then digests up to the second.
+const LARGE_WRITE: usize = 1 << 20;
+const VALUES_MAX: usize = 16 << 20;
+const DIGESTS_MAX: usize = 64 << 20;
 /// The most requests that a report names as left out.
 const LEFT_OUT_MAX: usize = 200;
 /// From this many requests that write only one table, the user is told how to leave them out.
@@ -105,6 +110,7 @@ pub(crate) struct Selected {
     signature: Signature,
     traits: Vec<String>,
     replacement: Option<Replacement>,
+    large_write: usize,
     row_use: RowUse,
 }
 
@@ -172,6 +178,7 @@ impl Selection {
         keep_checkpoint: impl FnOnce(Option<CheckpointId>) -> CheckpointId,
     ) -> Option<String> {
         let signature = self.signature(&observed.request, &observed.run.steps);
+        self.bound_rows(&signature, &mut observed);
         let is_selected = self.consider(signature.clone(), &mut observed, &settings.only);
         settings.add_secrets(&observed.request, is_selected);
         is_selected.then(|| {
@@ -179,6 +186,27 @@ impl Selection {
             observed.request.checkpoint = keep_checkpoint(replaced);
             self.add(signature, observed, &settings.secrets)
         })
+    }
+
+    /// Bounds the memory that the rows of all selected requests take.
+    fn bound_rows(
+        &self,
+        signature: &Signature,
+        Observed { request, run, problem, .. }: &mut Observed,
+    ) {
+        let merged = self.alike(signature, request).get(1).map(|index| &self.selected[*index]);
+        let held = self.selected.iter().map(|selected| selected.large_write).sum::<usize>()
+            - merged.map_or(0, |merged| merged.large_write);
+        request.keeps_digests = large_write(run) > VALUES_MAX.saturating_sub(held);
+        if request.keeps_digests {
+            run.state.changes.iter_mut().for_each(Change::digest_long_values);
+        }
+        if large_write(run) > DIGESTS_MAX.saturating_sub(held) {
+            let limit = DIGESTS_MAX >> 20;
+            problem.get_or_insert(format!(
+                "the requests before it write {limit} MiB of small rows. Select it with --only"
+            ));
+        }
     }
 
     /// The indexes of the selected requests that are like this one: the first, and the last so far.
@@ -284,6 +312,7 @@ impl Selection {
             partner: None,
             calibration,
             tables: WrittenTables::of(&run),
+            large_write: large_write(&run),
             signature,
             row_use,
         });
@@ -326,7 +355,10 @@ impl Selection {
     }
 
     fn mark_resets(&mut self) {
-        let others = self.selected.iter().filter(|selected| selected.replacement.is_none());
+        let others = self
+            .selected
+            .iter()
+            .filter(|selected| selected.replacement.is_none() && !selected.request.is_incidental);
         let written = others.flat_map(|selected| selected.tables.all.clone()).collect();
         for Selected { request, replacement, .. } in &mut self.selected {
             request.may_be_reset = replacement.as_ref().is_some_and(|it| it.may_be_reset(&written));
@@ -422,6 +454,12 @@ impl Selection {
             self.signatures.keys().map(|(route, _)| route.clone()).collect::<BTreeSet<_>>(),
         )
     }
+}
+
+/// The bytes of the rows that a run has written, or 0 if they are few.
+fn large_write(run: &History) -> usize {
+    let size = run.state.changes.iter().map(Change::size).sum();
+    if size < LARGE_WRITE { 0 } else { size }
 }
 
 /// Whether a value of `--only` is the route of a request, its former route, or its procedure. Former

@@ -17,6 +17,7 @@ use crate::{
             ids::{Role, Slot},
             plan::{FaultKind, Plan, TracedStep},
             statement::parsed::{PLAIN_SETS, is_redis_read, is_redis_update},
+            table,
         },
         project::{ignored_data::Ignored, operation_pair::OperationPair, settings::Project},
         proxy::direct_access::Bypass,
@@ -167,6 +168,9 @@ impl<'a> Runner<'a> {
         self.testbed.end_file_writes()?;
         self.require_same_schema(&run, conditions).await?;
         run.state = Box::pin(self.read_state(&run, clock)).await?;
+        if operations.iter().filter_map(|(_, it)| it.recorded()).any(|it| it.keeps_digests) {
+            run.state.changes.iter_mut().for_each(table::Change::digest_long_values);
+        }
         if !conditions.is_warm_up {
             self.calibration.background.check(&self.testbed, &self.ignored)?;
         }
