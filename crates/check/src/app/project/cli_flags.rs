@@ -178,8 +178,8 @@ pub struct CheckAppArgs {
     #[arg(long, value_name = "SCHEDULE")]
     pub(crate) replay: Option<Replay>,
 
-    /// The most schedules to run for each pair of operations. Without this flag, every schedule with
-    /// one pause runs, even if there are more
+    /// The most schedules to run for each pair of operations, not counting those that only swap A
+    /// and B. Without this flag, every schedule with one pause runs, even if there are more
     #[arg(long, value_name = "N", default_value_t = 150)]
     #[arg(value_parser = number::between::<u16>(1, 10_000))]
     pub(crate) budget: u16,

@@ -75,6 +75,9 @@ pub(crate) struct Explorer {
     pending: BTreeSet<(Priority, Plan)>,
     running: BTreeSet<Plan>,
     misses: usize,
+    /// Whether the mirrored schedules leave the whole budget to the others, and how many have run.
+    refunds_mirrored: bool,
+    mirrored: usize,
     coverage: Coverage,
 }
 
@@ -91,7 +94,24 @@ impl Explorer {
             pending: BTreeSet::new(),
             running: BTreeSet::new(),
             misses: 0,
+            refunds_mirrored: false,
+            mirrored: 0,
             coverage: Coverage::default(),
+        }
+    }
+
+    /// For an operation against itself, whose mirrored schedules would otherwise displace those with
+    /// two pauses from a budget that the user has chosen.
+    pub(crate) fn refund_mirrored(&mut self) {
+        self.refunds_mirrored = !self.budget.covers_single_pauses;
+    }
+
+    /// How many schedules may have run before one with this priority.
+    fn limit(&self, priority: &Priority) -> usize {
+        match priority {
+            Priority { pauses: 1, .. } if self.budget.covers_single_pauses => SCHEDULES_MAX,
+            Priority { is_mirrored: true, .. } => self.budget.schedules,
+            _ => self.budget.schedules + self.mirrored,
         }
     }
 
@@ -120,14 +140,11 @@ impl Explorer {
     /// The next schedule to run. There may be more once the running ones are recorded.
     pub(crate) fn next(&mut self, depth: Depth) -> Option<Plan> {
         self.expand();
-        let (priority, _) = self.pending.first()?;
         let spent = self.coverage.run.iter().sum::<usize>() + self.running.len();
-        let is_free = priority.pauses == 1 && self.budget.covers_single_pauses;
-        let limit = if is_free { SCHEDULES_MAX } else { self.budget.schedules };
-        if priority.depth() > depth || spent >= limit {
-            return None;
-        }
-        let (_, plan) = self.pending.pop_first()?;
+        let is_due = |(it, _): &&(Priority, Plan)| it.depth() <= depth && spent < self.limit(it);
+        let next = self.pending.iter().find(is_due)?.clone();
+        let (priority, plan) = self.pending.take(&next)?;
+        self.mirrored += usize::from(self.refunds_mirrored && priority.is_mirrored);
         self.running.insert(plan.clone());
         Some(plan)
     }
@@ -172,7 +189,8 @@ impl Explorer {
         let pending = self.pending.iter().map(|(it, _)| it).filter(|it| it.depth() <= depth);
         let spent: usize = self.coverage.run.iter().sum();
         let free = pending.clone().filter(|it| it.pauses == 1 && self.budget.covers_single_pauses);
-        let affordable = self.budget.schedules.saturating_sub(spent).max(free.count());
+        let affordable =
+            (self.budget.schedules + self.mirrored).saturating_sub(spent).max(free.count());
         (pending.count() + self.running.len()).min(affordable)
     }
 

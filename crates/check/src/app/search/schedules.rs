@@ -132,6 +132,9 @@ impl Search<'_, '_> {
         let project = self.runners[0].project();
         let baseline = &self.result.baseline;
         let mut explorer = Explorer::new(project.budget, project.shard);
+        if baseline.operations.has_one_operation() {
+            explorer.refund_mirrored();
+        }
         baseline.serial.iter().for_each(|run| explorer.observe(&run.traced()));
         for run in &baseline.serial[..if baseline.operations.is_identical() { 1 } else { 2 }] {
             explorer.branch_from(&run.plan, &pausable(run, &baseline.serial));

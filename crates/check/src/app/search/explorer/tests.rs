@@ -317,3 +317,27 @@ fn a_missed_pause_is_retried_and_never_counted_as_run() {
     assert_eq!(attempts, ATTEMPTS_MAX);
     assert_eq!(explorer.coverage(), Coverage { missed: [1, 0], ..Coverage::default() });
 }
+
+#[test]
+fn mirrored_schedules_displace_no_other_from_the_budget() {
+    let programs = vec![vec![Read(0), Write(0), Read(1), Write(1)]; 2];
+    let explore = |serial: &[Plan], schedules| {
+        let mut explorer =
+            Explorer::new(Budget { schedules, covers_single_pauses: false }, Shard::WHOLE);
+        explorer.refund_mirrored();
+        serial.iter().for_each(|plan| explorer.branch_from(plan, &run(&programs, plan).steps));
+        let mut plans = Vec::new();
+        while let Some(plan) = explorer.next(Depth::All) {
+            let Run { steps, reached, .. } = run(&programs, &plan);
+            explorer.record(&plan, &steps, reached);
+            plans.push(plan);
+        }
+        plans
+    };
+    for budget in 1..10 {
+        let mut plans = explore(&serial_plans(), budget);
+        assert!(plans.len() < 2 * budget, "{plans:?}");
+        plans.retain(|plan| plan.order[0] == Role::A);
+        assert_eq!(plans, explore(&serial_plans()[..1], budget));
+    }
+}
