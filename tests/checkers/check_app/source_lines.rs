@@ -137,3 +137,25 @@ async fn exhaustive_php_server() {
     let router = "--serve 'IS_ROUTER=1 php -d memory_limit=1G -S 127.0.0.1:$PORT index.php'";
     assert_undisturbed("/prepared_bonus", router).await;
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_command_that_the_hooks_break_is_still_checked() {
+    let program = r#"import os, psycopg, on_the_path
+db = psycopg.connect(os.environ["DATABASE_URL"], autocommit=True)
+[n] = db.execute("SELECT n FROM counters").fetchone()  # read
+db.execute("UPDATE counters SET n = %s", [n + 1])  # write
+"#;
+    let python = "PYTHONPATH=${PYTHONPATH:-src} python";
+    let operation = format!("operations.bonus.run = '{python} shop.py'");
+    let serve =
+        format!("serve = '{python} -m on_the_path && python -m http.server -b 127.0.0.1 $PORT'");
+    for serve in ["", &serve] {
+        let settings = format!("{COUNTER}{serve}\n{operation}");
+        let files =
+            [("locklab.toml", &*settings), ("shop.py", program), ("src/on_the_path.py", "")];
+        let (code, output) = TempProject::new(&files).check("--budget 1").await;
+        assert!(code == 1 && output.contains("fails with Locklab's hooks"), "{output}");
+        assert!(output.contains("shop.py:3"), "{output}");
+    }
+}

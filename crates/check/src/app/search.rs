@@ -6,6 +6,7 @@ mod confirmation;
 pub(crate) mod explorer;
 mod fix_trial;
 mod follow_up;
+mod hook_trial;
 mod job;
 mod measurement;
 pub(crate) mod pairs;

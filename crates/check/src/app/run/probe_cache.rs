@@ -1,6 +1,6 @@
 //! What earlier searches for source lines have shown, so that later ones need fewer runs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::app::model::{stack::Stack, statement::parsed::Label};
 
@@ -16,6 +16,8 @@ pub(crate) struct CodePath {
 pub(crate) struct ProbeCache {
     /// Whether a hook in the application has ever answered. `None` until one was asked.
     pub has_hook: Option<bool>,
+    /// The names of the pairs that have run since the hooks were loaded.
+    pub warm_pairs: BTreeSet<String>,
     /// What an injected error has printed.
     pub rejections: BTreeMap<CodePath, Option<Stack>>,
 }

@@ -14,7 +14,7 @@ use crate::{
             finding::Finding,
         },
         run::runner::Runner,
-        search::{fix_trial::FixTrial, pairs::Check, source_probe},
+        search::{fix_trial::FixTrial, hook_trial, pairs::Check, source_probe},
     },
     engine::inconclusive::{Fallible, Inconclusive},
 };
@@ -44,11 +44,26 @@ impl Check<'_> {
             return Ok(());
         }
         self.queue_trials();
+        context.off_the_clock(Box::pin(self.load_hooks())).await?;
         match context.within_time(Box::pin(self.locate_findings())).await {
             Some(located) => located?,
             None => context.notify(MISSING_LINES),
         }
         context.within_time(Box::pin(self.try_fixes(preview))).await.unwrap_or(Ok(()))
+    }
+
+    /// One job after the other, because the applications may write the same files when they start.
+    async fn load_hooks(&mut self) -> Fallible<()> {
+        let is_reported = |finding: &Finding| finding.severity < Severity::Note;
+        for (job, runner) in self.runners.iter_mut().enumerate() {
+            let mut pairs = self.result.pairs.iter().zip(&self.placements);
+            let own =
+                pairs.find(|(pair, at)| at.job == job && pair.findings.iter().any(is_reported));
+            if let Some((pair, _)) = own {
+                hook_trial::load(runner, &pair.baseline).await?;
+            }
+        }
+        Ok(())
     }
 
     pub(crate) fn abandon_fixes(&mut self) {
@@ -154,6 +169,7 @@ impl Task {
         let schedules_max = match self {
             Self::SourceLines => {
                 context.progress("Finding the source lines");
+                hook_trial::verify(runner, baseline).await?;
                 let Finding { run, diagnosis, follow_up, .. } = finding;
                 follow_up.sources =
                     source_probe::find(runner, &baseline.operations, run, &diagnosis.culprits)

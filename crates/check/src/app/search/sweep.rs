@@ -22,7 +22,7 @@ use crate::{
             selection::{REPEAT_SUFFIX, Selected, Selection},
         },
         results::{pair_result::PairResult, recording_summary::LeftOut},
-        run::{actors::Conditions, calibration::Calibration},
+        run::{actors::Conditions, calibration::Calibration, probe_cache::ProbeCache},
         search::{
             pairs::{Check, OUT_OF_TIME, Placement},
             replay_pass,
@@ -151,6 +151,8 @@ impl<'a> Check<'a> {
         // One testbed is enough for a few pairs, and restarts sooner.
         self.runners.truncate(1);
         self.runners[0].testbed.gate().set_rewrite(None);
+        self.runners[0].testbed.commands.hooks = None;
+        self.runners[0].probes = ProbeCache::default();
         self.runners[0].testbed.recover().await?;
         let mut failed = Vec::new();
         let pairs = self.result.pairs.iter().zip(&self.placements);

@@ -13,7 +13,6 @@ use tokio::time::{self, Duration};
 
 use crate::{
     app::{
-        model::stack::HOOK_FOLDER,
         project::settings::Project,
         proxy::gate::Gate,
         testbed::{
@@ -58,6 +57,7 @@ pub(crate) struct Commands<'a> {
     pub gate: Gate,
     /// Has the pid files, which a killed server cannot remove itself.
     pub pid_folder: Option<TempFolder>,
+    /// `None` until a finding needs its source lines.
     pub hooks: Option<&'a Hooks>,
 }
 
@@ -165,10 +165,6 @@ impl Commands<'_> {
                 .map(|it| format!("\n{it}.")),
         );
         text.extend(programs.iter().map(|(name, process)| self.output(name, process, 0)));
-        if text.contains(HOOK_FOLDER) {
-            text +=
-                "\nThat output names one of Locklab's hooks. If it is the cause, pass --no-hooks.";
-        }
         Inconclusive(text)
     }
 

@@ -60,7 +60,7 @@ impl<'a> Context<'a> {
     }
 
     /// Installs them on the first call. They need `/proc`, to find the sender of a statement.
-    pub(super) fn hooks(&self) -> Option<&Hooks> {
+    pub(crate) fn hooks(&self) -> Option<&Hooks> {
         let install = || {
             let installed =
                 (self.project.has_hooks && cfg!(target_os = "linux")).then(Hooks::install)?;
@@ -106,6 +106,14 @@ impl<'a> Context<'a> {
     pub(crate) fn restart_clock(&self) {
         self.deadline.take();
         self.start_clock();
+    }
+
+    /// Runs a start-up, which does not count towards `--time`.
+    pub(crate) async fn off_the_clock<T>(&self, work: impl Future<Output = T>) -> T {
+        let started = Instant::now();
+        let result = work.await;
+        self.deadline.set(self.deadline().map(|deadline| deadline + started.elapsed()));
+        result
     }
 
     pub(crate) fn deadline(&self) -> Option<Instant> {

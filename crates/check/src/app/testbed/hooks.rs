@@ -67,6 +67,12 @@ impl Hooks {
         Ok(Self { variables: variables(path), folder })
     }
 
+    /// Whether a process may have one of the runtimes that the variables are for, also as a library.
+    pub(crate) fn applies_to(process: i32) -> bool {
+        let Ok(maps) = fs::read_to_string(format!("/proc/{process}/maps")) else { return true };
+        ["node", "php", "py", "ruby"].iter().any(|runtime| maps.contains(runtime))
+    }
+
     /// Whether the process has a handler for the signal.
     pub(crate) fn is_handled(process: Pid) -> bool {
         let status = fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();

@@ -151,7 +151,7 @@ impl<'a> Testbed<'a> {
             commands: Commands {
                 project,
                 environment,
-                hooks: context.hooks(),
+                hooks: None,
                 pid_folder: pid_folder(project)?,
                 gate: Gate::new(project.secrets.clone()),
             },
