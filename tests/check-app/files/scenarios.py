@@ -282,15 +282,35 @@ def moved_aside(project: Project) -> None:
         assert not Path(".media.locklab").exists()
 
 
-def mount_point(project: Project) -> None:
-    rename = "touch $$; perl -e 'rename shift, q(media/new) or die $!' $$"
+def rename_into(project: Project) -> None:
+    rename = "perl -e 'rename shift, q(media/new) or die $!' $(mktemp)"
     project.start(TABLE, f"{rename}; {COUNT}")
+    project.expect(0)
+    project.record(post("touch new; ln -f new media/new 2>/dev/null"))
+    project.expect(0)
+    project.expect_original()
+    assert sorted(os.listdir()) == ["media", "new"]
+
+
+def recreated_folder(project: Project) -> None:
+    """The setup's other changes reach the project, and those of another program stay."""
+    project.shell("mkdir build; touch build/old gone; echo 1 >log; echo 1 >edited")
+    others = "rm -r build gone && mkdir build && touch build/new && echo 2 | tee -a log >edited"
+    project.start(f"mv media old && rm -r old && mkdir media && {others} && {TABLE} && ({PAUSE})")
+    project.await_pause()
+    project.shell("touch build/mine mine; echo mine >edited")
+    assert not project.is_isolated or listing() == project.original
+    project.resume()
+    project.expect(0)
+    project.expect_original()
+    assert sorted(os.listdir()) == ["build", "edited", "log", "media", "mine"]
+    assert sorted(os.listdir("build")) == ["mine", "new"]
+    assert (Path("log").read_text(), Path("edited").read_text()) == ("1\n2\n", "mine\n")
+
+
+def removed_mount_point(project: Project) -> None:
     if not project.is_isolated:
-        project.expect(0)
         return
-    project.expect(2, "Keep temporary files inside it")
-    project.record(post("touch new; ln new media/new 2>/dev/null"))
-    project.expect(2, "Keep temporary files inside it")
     project.record(f"{PAUSE}; {post(DAMAGE)}")
     project.await_pause()
     project.shell("rm -r media")
@@ -305,6 +325,13 @@ def absent_folder(project: Project) -> None:
     project.start("mkdir -p media && touch media/new && exit 7")
     project.expect(2, "exit status: 7")
     assert not os.listdir()
+    project.shell("mkdir fixtures; touch fixtures/logo")
+    project.start(f"cp -r fixtures media && {TABLE}", f"test -e media/logo; {COUNT}")
+    project.expect(0)
+    if project.is_isolated:
+        project.start(f"cp fixtures/logo media/ && {TABLE}", f"test -e media/logo; {COUNT}")
+        project.expect(0)
+    assert os.listdir() == ["fixtures"]
 
 
 def main(name: str) -> None:

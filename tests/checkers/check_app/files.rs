@@ -73,8 +73,20 @@ async fn an_original_that_was_moved_aside_is_put_back() {
 
 #[tokio::test]
 #[ignore = "slow"]
-async fn the_errors_of_a_mount_point_are_explained() {
-    scenario("mount_point").await;
+async fn a_removed_mount_point_ends_the_check() {
+    scenario("removed_mount_point").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_file_can_be_renamed_into_a_folder() {
+    scenario("rename_into").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+async fn a_setup_can_recreate_a_folder() {
+    scenario("recreated_folder").await;
 }
 
 #[tokio::test]

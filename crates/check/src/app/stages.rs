@@ -4,6 +4,7 @@
 use std::{
     cell::Cell,
     io::{self, IsTerminal},
+    os::fd::AsFd,
 };
 
 use tokio::{net::TcpListener, task::JoinSet};
@@ -96,19 +97,37 @@ async fn unless_refused(
     }
 }
 
-/// Starts over, once, if the undo log turns out not to suffice.
+/// Starts over if the undo log turns out not to suffice, or the mounts of `files` may be in the way.
+/// Each happens once at most.
 async fn attempt_until_done(
     context: &Context<'_>,
     stop: &CancellationToken,
     listener: &Listener<'_>,
     public: Vec<TcpListener>,
 ) -> Fallible<AppReport> {
-    let report = attempt(context, stop, listener, public).await;
-    let Some(reason) = context.copy_reason() else { return report };
-    context.notify(&format!(
-        "Starting over, with a fresh copy of the database for each run: {reason}."
-    ));
-    attempt(context, stop, listener, Vec::new()).await
+    loop {
+        let had_undo_log = context.copy_reason().is_none();
+        let listeners = public.iter().map(duplicate).collect::<io::Result<_>>()?;
+        let report = attempt(context, stop, listener, listeners).await;
+        if let Some(reason) = context.copy_reason().filter(|_| had_undo_log) {
+            context.notify(&format!(
+                "Starting over, with a fresh copy of the database for each run: {reason}."
+            ));
+        } else if report.is_err()
+            && !stop.is_cancelled()
+            && context.files.borrow().may_change_layout()
+        {
+            let layout = context.files.borrow_mut().change_layout()?;
+            context.notify(&format!("A command had an error. Starting over, with {layout}."));
+            context.stop_clock();
+        } else {
+            return report;
+        }
+    }
+}
+
+fn duplicate(listener: &TcpListener) -> io::Result<TcpListener> {
+    TcpListener::from_std(listener.as_fd().try_clone_to_owned()?.into())
 }
 
 /// `public` are the listeners at the address of a recording.
@@ -198,6 +217,10 @@ async fn search(
             .err()
             .unwrap_or_else(|| Inconclusive("no pair was checked".to_owned())));
     }
+    if searched.is_err() && !stop.is_cancelled() {
+        context.files.borrow().suspect_layout()?;
+    }
+    context.files.borrow_mut().keep_layout();
     if searched.is_ok() {
         let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
         // The verdict stands, even if the user does not wait for its diagnosis.

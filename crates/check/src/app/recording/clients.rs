@@ -2,6 +2,7 @@
 
 use std::{io, net::SocketAddr, thread};
 
+use parking_lot::Mutex;
 use tokio::sync::oneshot;
 
 use crate::{
@@ -61,7 +62,14 @@ impl Clients {
 /// The next line of the standard input, or `None` at its end. A thread of its own reads it, because
 /// the runtime would wait for a blocking task at its shutdown.
 pub(crate) fn read_line() -> oneshot::Receiver<Option<String>> {
+    /// A recording that starts over takes the place of its first attempt, whose thread still reads.
+    static WAITING: Mutex<Option<oneshot::Sender<Option<String>>>> = Mutex::new(None);
     let (sender, line) = oneshot::channel();
-    thread::spawn(move || sender.send(io::stdin().lines().next().and_then(Result::ok)));
+    if WAITING.lock().replace(sender).is_none() {
+        thread::spawn(|| {
+            let line = io::stdin().lines().next().and_then(Result::ok);
+            WAITING.lock().take().map(|sender| sender.send(line))
+        });
+    }
     line
 }

@@ -108,6 +108,11 @@ pub(crate) async fn record(
     };
     let context = recorder.testbed.context;
     let failure = announcing_refusals(context, Box::pin(recorder.relay_all())).await?;
+    context
+        .files
+        .borrow()
+        .check_outputs(recorder.queue.clients.processes().iter().map(Process::output))?;
+    context.files.borrow_mut().keep_layout();
     // Without a request to check, the report follows at once.
     if let Some(failure) = failure.as_ref().filter(|_| !recorder.selection.selected.is_empty()) {
         context.notify(&format!("The recording is incomplete: {failure}"));
@@ -290,6 +295,13 @@ impl Recorder<'_, '_> {
         }
         if observed.request.status >= 500 {
             self.announce_server_error(&observed).await;
+            let files = self.testbed.context.files.borrow();
+            let bodies = observed.run.exchanges.iter().map(|it| String::from_utf8_lossy(&it.body));
+            files.check_outputs(bodies.chain([self.latest_output().into()]))?;
+            // The application may log the cause elsewhere. Unlike a person, a client can just run again.
+            if self.settings.client.is_some() {
+                files.suspect_layout()?;
+            }
         }
         self.has_written |= observed.writes;
         if !has_ended {
@@ -323,8 +335,6 @@ impl Recorder<'_, '_> {
         }
         context.notify(&format!("While recording, {text}"));
         self.selection.server_error.get_or_insert(text);
-        // The application may log the cause where Locklab does not see it.
-        context.files.borrow_mut().explain_mounts();
     }
 
     /// The rows that a request has changed, or else why it is not checked.
@@ -361,7 +371,7 @@ impl Recorder<'_, '_> {
         {
             match store.log_size().await? {
                 [0, _] => {}
-                [1..ENTRIES_MAX, ..WRITTEN_MAX] => {
+                [1..ENTRIES_MAX, 0..WRITTEN_MAX] => {
                     changes.extend(store.changes().await?);
                 }
                 _ => {

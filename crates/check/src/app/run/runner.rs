@@ -152,6 +152,11 @@ impl<'a> Runner<'a> {
                 .require_copy(format!("the application runs `{}`", step.statement.text));
         }
         let mut run = performed?;
+        self.testbed
+            .context
+            .files
+            .borrow()
+            .check_outputs(run.endings.values().map(|it| &it.stderr))?;
         for store in &mut self.testbed.stores {
             store.gap_locked.extend(run.gap_locked_tables().cloned());
         }

@@ -55,6 +55,7 @@ impl<'a> Job<'_, 'a> {
                     let is_first =
                         turn.number == 0 && (turn.taken == 0 || self.turns.is_mixed.len() == 1);
                     if is_first && context.project.recording.is_none()
+                        || context.files.borrow().may_change_layout()
                         || had_undo_log != context.copy_reason().is_none()
                     {
                         return inconclusive(reason);

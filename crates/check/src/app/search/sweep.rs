@@ -154,6 +154,7 @@ impl<'a> Check<'a> {
         self.runners[0].testbed.commands.hooks = None;
         self.runners[0].probes = ProbeCache::default();
         self.runners[0].testbed.recover().await?;
+        self.context.files.borrow_mut().reload_project()?;
         let mut failed = Vec::new();
         let pairs = self.result.pairs.iter().zip(&self.placements);
         for (PairResult { baseline, .. }, Placement { calibration, .. }) in

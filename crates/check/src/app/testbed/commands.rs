@@ -5,6 +5,7 @@ use std::{
     ffi::{OsStr, OsString},
     mem,
     net::{Ipv4Addr, SocketAddr, TcpListener},
+    path::PathBuf,
     process::ExitStatus,
 };
 
@@ -57,6 +58,8 @@ pub(crate) struct Commands<'a> {
     pub gate: Gate,
     /// Has the pid files, which a killed server cannot remove itself.
     pub pid_folder: Option<TempFolder>,
+    /// Replaces `TMPDIR`.
+    pub temp_folder: Option<PathBuf>,
     /// `None` until a finding needs its source lines.
     pub hooks: Option<&'a Hooks>,
 }
@@ -66,6 +69,11 @@ impl Commands<'_> {
         let mut variables = self.environment.variables(identity.at, identity.buyer);
         variables.extend(identity.token.clone().map(|token| ("TOKEN".to_owned(), token)));
         variables.extend(self.hooks.iter().flat_map(|hooks| hooks.variables.clone()));
+        variables.extend(
+            self.temp_folder
+                .iter()
+                .map(|it| ("TMPDIR".to_owned(), it.to_string_lossy().into_owned())),
+        );
         if let Some(folder) = &self.pid_folder {
             let file = folder.path().join(format!("{}.pid", identity.at.app.port()));
             variables.push((PIDFILE.to_owned(), file.to_string_lossy().into_owned()));
@@ -108,7 +116,9 @@ impl Commands<'_> {
         .await;
         let has_logged_in = self.gate.borrow().logins > 0;
         let mut reason = match setup.status().filter(|_| has_exited) {
-            Some(status) if status.success() && has_logged_in => return Ok(()),
+            Some(status) if status.success() && has_logged_in => {
+                return context.files.borrow().check_outputs([setup.output()]);
+            }
             Some(status) if status.success() => "the setup command never connected to the test \
                 database, so Locklab ran nothing else. If it connected to another database, it may \
                 have changed that one. Make it use DATABASE_URL, or DB_HOST and DB_PORT. To start \

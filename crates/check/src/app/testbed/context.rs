@@ -103,8 +103,12 @@ impl<'a> Context<'a> {
             .set(self.deadline.get().or_else(|| Some(Instant::now() + self.project.time?)));
     }
 
-    pub(crate) fn restart_clock(&self) {
+    pub(crate) fn stop_clock(&self) {
         self.deadline.take();
+    }
+
+    pub(crate) fn restart_clock(&self) {
+        self.stop_clock();
         self.start_clock();
     }
 

@@ -7,23 +7,35 @@ mod chunks;
 mod disk;
 mod folder;
 mod in_place;
+mod layout;
 mod messages;
 #[cfg(target_os = "linux")]
 mod mounted;
+#[cfg_attr(not(target_os = "linux"), path = "files/no_overlay.rs")]
+mod overlay;
 mod recovery;
 mod rescue;
 mod tree;
 mod validation;
 mod workspace;
+#[cfg(target_os = "linux")]
+mod write_back;
 
 use std::{
     collections::VecDeque,
-    fs, io, mem,
+    fs, io,
     path::{Path, PathBuf},
     time::SystemTime,
 };
 
-use self::{folder::Folder, in_place::InPlaceFolder, tree::Listing, workspace::Workspace};
+use self::{
+    folder::Folder,
+    in_place::InPlaceFolder,
+    layout::{Layout, Retry},
+    overlay::Overlay,
+    tree::Listing,
+    workspace::Workspace,
+};
 use crate::{
     app::testbed::isolation,
     engine::inconclusive::{Fallible, Inconclusive, inconclusive},
@@ -40,7 +52,10 @@ pub(crate) struct Files {
     folders: Vec<(PathBuf, Box<dyn Folder>)>,
     /// After a failure, no further run may begin.
     failure: Option<String>,
-    has_unexplained_mounts: bool,
+    project: PathBuf,
+    layout: Layout,
+    overlay: Option<Overlay>,
+    retry: Retry,
     recorded_since: Option<SystemTime>,
 }
 
@@ -64,8 +79,14 @@ impl Files {
                 .and_then(|state| open_folder(&state, path))
                 .map_err(|error| Inconclusive(messages::failure(name, &error)))?;
             files.folders.push((PathBuf::clone(name), folder));
-            files.has_unexplained_mounts = isolation::is_active();
         }
+        if isolation::is_active() && !files.folders.is_empty() {
+            files.retry = Retry::AfterSetupBegins;
+            if files.folders.iter().any(|(_, folder)| folder.was_missing()) {
+                files.layout = Layout::OverlayForSetup;
+            }
+        }
+        files.project = project;
         Ok(files)
     }
 
@@ -109,11 +130,6 @@ impl Files {
             .map(drop)
     }
 
-    /// Begins a run from the originals.
-    pub(super) fn begin_setup(&mut self) -> Fallible<()> {
-        self.for_each(|_, folder| folder.begin_run(Some(&folder.original()))).map(drop)
-    }
-
     pub(crate) fn end_run(&mut self) -> Fallible<()> {
         self.for_each(|_, folder| folder.end_run()).map(drop)
     }
@@ -126,7 +142,11 @@ impl Files {
             return inconclusive(failure);
         }
         let results = self.folders.iter_mut().enumerate().map(|(index, (name, folder))| {
-            action(index, folder.as_mut()).map_err(|error| messages::failure(name, &error))
+            self.overlay
+                .iter()
+                .try_for_each(Overlay::verify)
+                .and_then(|()| action(index, folder.as_mut()))
+                .map_err(|error| messages::failure(name, &error))
         });
         results.collect::<Result<_, _>>().map_err(|failure| {
             for (_, folder) in &mut self.folders {
@@ -136,29 +156,12 @@ impl Files {
         })
     }
 
-    /// Warns if a program's output has an error that a mount may have caused.
-    pub(super) fn explain_mount_errors(
-        &mut self,
-        outputs: impl IntoIterator<Item = impl AsRef<str>>,
-    ) {
-        if self.has_unexplained_mounts
-            && outputs.into_iter().any(|output| messages::has_mount_error(output.as_ref()))
-        {
-            self.explain_mounts();
-        }
-    }
-
-    pub(crate) fn explain_mounts(&mut self) {
-        if mem::take(&mut self.has_unexplained_mounts) {
-            messages::warn(messages::MOUNT_ADVICE);
-        }
-    }
-
     /// Restores the originals. A failure to do so replaces the check's result, and is also printed,
     /// because an interrupted check shows no error.
     pub(crate) fn close<T>(&mut self, mut result: Fallible<T>) -> Fallible<T> {
-        if let Err(Inconclusive(reason)) = &result {
-            self.explain_mount_errors([reason]);
+        if let Err(Inconclusive(failure)) = self.leave_overlay() {
+            messages::warn(&failure);
+            result = inconclusive(failure);
         }
         for (name, folder) in &mut self.folders {
             if let Err(error) = folder.close() {

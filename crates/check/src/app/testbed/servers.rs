@@ -152,6 +152,7 @@ impl<'a> Testbed<'a> {
                 project,
                 environment,
                 hooks: None,
+                temp_folder: None,
                 pid_folder: pid_folder(project)?,
                 gate: Gate::new(project.secrets.clone()),
             },
@@ -222,12 +223,13 @@ impl<'a> Testbed<'a> {
         }
     }
 
-    async fn run_setup(&self) -> Fallible<()> {
+    async fn run_setup(&mut self) -> Fallible<()> {
         self.context.files.borrow_mut().begin_setup()?;
-        match self.setup_addresses {
-            Some(at) => self.commands.run_setup(at, self.context).await,
-            None => Ok(()),
+        self.commands.temp_folder = self.context.files.borrow().temp_folder();
+        if let Some(at) = self.setup_addresses {
+            self.commands.run_setup(at, self.context).await?;
         }
+        self.context.files.borrow_mut().end_setup()
     }
 
     /// Starts the proxies of a slot, or of the setup.
@@ -410,7 +412,7 @@ impl<'a> Testbed<'a> {
         let mut files = self.context.files.borrow_mut();
         let tail =
             |process: &Process| process.output_since(process.output_length().saturating_sub(TAIL));
-        files.explain_mount_errors(self.processes.values().flatten().map(tail));
+        files.check_outputs(self.processes.values().flatten().map(tail))?;
         files.end_run()
     }
 

@@ -2,9 +2,21 @@
 
 use std::io;
 
-use super::tree::Listing;
+use super::{tree::Listing, workspace::Workspace};
 
 pub(super) trait Folder {
+    fn workspace(&self) -> &Workspace;
+
+    /// Whether it exists only to be a mount point.
+    fn was_missing(&self) -> bool {
+        false
+    }
+
+    /// Whether the commands' copy is in an overlay of the project from now on. It then begins missing.
+    fn set_overlaid(&mut self, _is_overlaid: bool) -> io::Result<()> {
+        Ok(())
+    }
+
     fn original(&self) -> Listing;
 
     fn snapshot(&mut self) -> io::Result<Listing>;

@@ -69,6 +69,10 @@ impl InPlaceFolder {
 }
 
 impl Folder for InPlaceFolder {
+    fn workspace(&self) -> &Workspace {
+        &self.workspace
+    }
+
     fn original(&self) -> Listing {
         Rc::clone(&self.original)
     }

@@ -5,12 +5,19 @@ use std::{
     path::Path,
 };
 
-pub(super) const MOUNT_ADVICE: &str = "Your application had an error, perhaps because isolation \
-    makes each folder of `files` a mount point. A rename or a hard link across it fails with EXDEV, \
-    and removing it fails with EBUSY. Keep temporary files inside it, name a parent folder in `files`, \
-    or pass --no-isolate.";
+pub(super) fn no_overlay(error: &io::Error) -> String {
+    format!(
+        "The project cannot have an overlay ({error}), so each folder of `files` stays a mount point. \
+         A rename or a hard link across it fails with EXDEV, and removing it fails with EBUSY. Keep \
+         temporary files inside it, name a parent folder in `files`, or pass --no-isolate."
+    )
+}
 
-/// Whether a program's output has the name or the system's text of one of those errors.
+pub(super) fn not_written_back(error: &io::Error) -> String {
+    format!("cannot save what your commands wrote outside `files`: {}", with_fix(error, ""))
+}
+
+/// Whether a program's output has the name or the system's text of an error at a mount point.
 pub(super) fn has_mount_error(output: &str) -> bool {
     ["EXDEV", "ross-device link", "EBUSY", "esource busy"].iter().any(|text| output.contains(text))
 }

@@ -1,5 +1,6 @@
 //! With isolation, a copy is mounted over the folder, for this process and its children only.
-//! Locklab writes only through the copy's own path, so it cannot reach the user's files.
+//! Locklab writes only through the copy's own path, or through an overlay, so
+//! it cannot reach the user's files.
 
 use std::{
     fs, io,
@@ -52,8 +53,21 @@ impl MountedFolder {
         Ok(mounted)
     }
 
+    fn is_overlaid(&self) -> bool {
+        self.copy.root == self.workspace.folder
+    }
+
     /// The kernel detaches a mount if a process outside removes its mount point.
     fn verify_mount(&self) -> io::Result<()> {
+        if self.is_overlaid() {
+            // A link could lead a restore out of the overlay.
+            return match self.copy.root.ancestors().skip(1).any(Path::is_symlink) {
+                true => Err(io::Error::other(
+                    "a command replaced its parent with a link. Name the link's target in `files`",
+                )),
+                false => Ok(()),
+            };
+        }
         let id =
             |path: &Path| path.metadata().ok().map(|metadata| (metadata.dev(), metadata.ino()));
         if id(&self.copy.root).is_some_and(|copy| id(&self.workspace.folder) == Some(copy)) {
@@ -66,8 +80,31 @@ impl MountedFolder {
 }
 
 impl Folder for MountedFolder {
+    fn workspace(&self) -> &Workspace {
+        &self.workspace
+    }
+
+    fn was_missing(&self) -> bool {
+        !self.created.is_empty()
+    }
+
+    fn set_overlaid(&mut self, is_overlaid: bool) -> io::Result<()> {
+        if !is_overlaid {
+            self.copy.set_root(&self.workspace.working_copy());
+            return Ok(());
+        }
+        self.copy.set_root(&self.workspace.folder);
+        self.verify_mount()?;
+        // Once it is created again, nothing of the real folder shows through.
+        disk::remove(&self.copy.root)
+    }
+
     fn original(&self) -> Listing {
-        Rc::clone(&self.original)
+        if self.is_overlaid() && self.was_missing() {
+            Listing::default()
+        } else {
+            Rc::clone(&self.original)
+        }
     }
 
     fn snapshot(&mut self) -> io::Result<Listing> {
@@ -76,6 +113,7 @@ impl Folder for MountedFolder {
 
     fn begin_run(&mut self, seed: Option<&Listing>) -> io::Result<()> {
         if let Some(seed) = seed {
+            self.verify_mount()?;
             self.copy.scan(Retention::HashOnly)?;
             self.copy.restore(seed)?;
         }

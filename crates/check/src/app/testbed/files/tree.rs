@@ -55,6 +55,10 @@ impl Tree {
         Self { root: root.to_owned(), store: Rc::clone(store), last_scan: Listing::default() }
     }
 
+    pub(super) fn set_root(&mut self, root: &Path) {
+        *self = Self::new(root, &self.store);
+    }
+
     /// Reads only the files that have changed since the last scan.
     pub(super) fn scan(&mut self, retention: Retention) -> io::Result<Listing> {
         let known = by_path(&self.last_scan);

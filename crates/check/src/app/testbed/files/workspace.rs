@@ -107,6 +107,10 @@ impl Workspace {
         self.home.join("copy")
     }
 
+    pub(super) fn overlay(&self) -> PathBuf {
+        self.home.join("overlay")
+    }
+
     pub(super) fn rescued(&self) -> PathBuf {
         self.home.join("rescued")
     }
@@ -149,7 +153,9 @@ impl Workspace {
 impl Drop for Workspace {
     fn drop(&mut self) {
         // The large parts go first: without its `path`, no later check would finish the removal.
-        for path in [self.home.join("chunks"), self.home.join(SCRATCH), self.working_copy()] {
+        for path in
+            [self.home.join("chunks"), self.home.join(SCRATCH), self.working_copy(), self.overlay()]
+        {
             disk::remove(&path).ok();
         }
         if !self.has_user_files() {
