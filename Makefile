@@ -18,6 +18,9 @@ export RUST_TEST_THREADS ?= $(shell expr $(TESTS_PER_CORE) '*' $$(getconf _NPROC
 
 # A failed test prints only its location. For a backtrace: make test RUST_BACKTRACE=1
 export RUST_BACKTRACE := 0
+# Line tables and incremental state take a quarter of a first build. While you edit: export CARGO_INCREMENTAL=1
+export CARGO_PROFILE_DEV_DEBUG ?= $(if $(filter 0,$(RUST_BACKTRACE)),false,line-tables-only)
+export CARGO_INCREMENTAL ?= 0
 
 help: ## list the targets
 	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' Makefile | expand -t 24
@@ -196,11 +199,15 @@ test test-slow test-required $(EXHAUSTIVE): export LOCKLAB_TEST_BINARY_IS_BUILT 
 
 # Also makes target/debug/locklab. `cargo build` would compile the dependencies again, with fewer features.
 test-build: install-build
-	cargo test --quiet --locked --workspace --no-run
+	cargo test --quiet --locked --workspace --no-run --features=$(TEST_FEATURES)
 
 # Only the command line sets this: a variable in the environment must not skip tests.
 ONLY :=
-test: install-test test-build ## run unit tests and most integration tests, on real servers. ONLY selects any test by name
+# The slow tests are compiled only if some will run.
+export TEST_FEATURES ?= $(if $(ONLY)$(filter test-all,$(MAKECMDGOALS)),slow-tests)
+test: install-build ## run unit tests and most integration tests, on real servers. ONLY selects any test by name
+	@# Installs mostly wait for downloads, so they run beside the compiler.
+	@printf '%s\n' install-test test-build | xargs -n 1 -P 2 $(MAKE) --no-print-directory --old-file=install-build
 	@scripts/test '$(ONLY)'
 
 test-all: install-test-all test test-slow ## run `make test` and `make test-slow`
@@ -213,7 +220,7 @@ test-required: install-test-all ## run the slow tests that every change must pas
 
 test-exhaustive: $(EXHAUSTIVE) ## run the daily and weekly tests: more seeds, libraries and variants
 
-# Six parts, so that each takes less than the 40 minutes of scripts/deadline.
+# Several parts, so that each takes less than the 40 minutes of scripts/deadline.
 $(EXHAUSTIVE): install-test-all install-examples
 test-variants:
 	@scripts/test-stage $@
@@ -251,7 +258,7 @@ test-current-cases: install-current install-check install-examples
 # .ci/run sets this to `--deny warnings`.
 LINT_FLAGS ?=
 lint: lint-sources lint-features ## run clippy and all other lints
-	cargo clippy --quiet --locked --workspace --all-targets -- $(LINT_FLAGS)
+	cargo clippy --quiet --locked --workspace --features slow-tests --all-targets -- $(LINT_FLAGS)
 
 lint-sources: install-test-all kubernetes-check ## check formatting, scripts, licences, Kubernetes manifests and rustdoc
 	cargo fmt --all --check
@@ -265,6 +272,7 @@ lint-features: install-build ## lint each cargo feature alone, and check packagi
 	cargo clippy --quiet --locked --package locklab --no-default-features -- $(LINT_FLAGS)
 	for server in redis etcd zookeeper postgres mysql; do cargo clippy --quiet --locked --package locklab-locks \
 	  --no-default-features --features $$server -- $(LINT_FLAGS) || exit 1; done
+	cargo test --quiet --locked --workspace --no-run
 	cargo package --quiet --locked --workspace --no-verify --allow-dirty
 	RUSTDOCFLAGS='$(LINT_FLAGS)' cargo doc --quiet --locked --workspace --no-deps
 
@@ -284,7 +292,6 @@ nemesis: install-servers build ## run the chaos test. FOR sets the duration, and
 # The build that is published.
 DIST := cargo build --quiet --profile dist --locked --package locklab
 
-# Benchmarks measure the build of `cargo install`. PROFILE=dist selects the published one.
 packages: install-build ## build a wheel and an npm package with the binary, in target/packages
 	packaging/build-wheel dist
 	packaging/pack-npm
@@ -292,6 +299,7 @@ packages: install-build ## build a wheel and an npm package with the binary, in 
 test-packages: install-backends install-check packages ## install those packages outside the checkout, and run their examples
 	packaging/try-packages target/packages
 
+# Benchmarks measure the build of `cargo install`. PROFILE=dist selects the published one.
 PROFILE := release
 soak bench bench-locks bench-databases: export PROFILE := $(PROFILE)
 BENCH_BUILD := cargo build --quiet --profile $(PROFILE) --locked
@@ -308,7 +316,7 @@ fuzz: install-build ## fuzz the input parsers. FOR sets the seconds for each
 
 docs: install-backends install-browser install-check ## rerun the commands shown in docs/, and update their output
 	$(DIST)
-	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --test it --test checkers -- --include-ignored docs::
+	LOCKLAB_DOCS=$(CURDIR)/target/dist/locklab RUST_TEST_THREADS=1 cargo test --quiet --locked --features slow-tests --test it --test checkers -- --include-ignored docs::
 
 bench-real-bugs: install-backends install-check install-examples test-build ## check public packages in versions with a reported race, and in those that fixed it
 	python3 benches/real-bugs/run.py target/debug/locklab

@@ -73,12 +73,14 @@ async fn a_report_is_written_even_if_the_worker_cannot_be_checked() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_worker_that_prints_forever_times_out() {
     assert_refused(&["yes".to_owned()], "did not call $LOCKLAB/read within 15 s").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_script_that_never_ends_times_out() {
     let output = run(&[], &handwritten("endless_script", LONG_TTL_MS)).await;
     assert_eq!(output.status.code(), Some(2), "{}", text(&output.stderr));

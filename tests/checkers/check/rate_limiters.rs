@@ -22,6 +22,7 @@ macro_rules! planted {
     ($($test:ident: $limiter:literal, $trial:literal, $fix:literal;)*) => {$(
         #[tokio::test]
         #[ignore = "slow"]
+        #[cfg(feature = "slow-tests")]
         async fn $test() {
             let (code, report) = check($limiter).await;
             let failed = with_verdicts(&by_trial(&report), &["fail"]);
@@ -55,6 +56,7 @@ macro_rules! correct {
     ($($test:ident: $limiter:literal, $peak:expr, $text:literal;)*) => {$(
         #[tokio::test]
         #[ignore = "slow"]
+        #[cfg(feature = "slow-tests")]
         async fn $test() {
             let (code, report) = check($limiter).await;
             assert_eq!((code, &scope(&report)["burst"]), (0, &3.into()), "{report:#}");
@@ -79,6 +81,7 @@ correct! {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_the_examples_pass() {
     for language in ["python", "node"] {
         let folder = tempfile::tempdir().unwrap();
@@ -90,6 +93,7 @@ async fn exhaustive_the_examples_pass() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn every_other_mode_points_to_rate_and_rate_to_none_of_them() {
     let limiter = handwritten("incr_then_expire", LONG_TTL_MS);
     for flags in [&[][..], &["--holders=3"], &["--once"]] {
@@ -120,6 +124,7 @@ fn an_invalid_rate_names_what_is_valid() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_a_client_timeout_is_no_rejection() {
     let (code, report) = check("limiter_times_out").await;
     assert!(code == 2 && report.to_string().contains("raise the timeout"), "{report:#}");
@@ -127,6 +132,7 @@ async fn exhaustive_a_client_timeout_is_no_rejection() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_what_was_not_seen_is_named() {
     let (_, report) =
         report(&["--rate=1/4s"], &handwritten("limiter_with_many_commands", WINDOW_MS)).await;

@@ -94,36 +94,42 @@ fn the_required_cases_have_every_verdict() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn required() {
     assert_cases(|case| case.when == "ci").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_daily() {
     assert_cases(|case| case.when == "daily").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_clients() {
     assert_cases(|case| CLIENT_FAMILIES.contains(&case.family())).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_on_mysql() {
     assert_cases(|case| case.family() == "my").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_kinds() {
     assert_cases(|case| case.family() == "kind").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_others() {
     assert_cases(|case| {
         !["my", "kind"].contains(&case.family()) && !CLIENT_FAMILIES.contains(&case.family())

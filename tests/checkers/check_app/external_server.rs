@@ -37,6 +37,7 @@ async fn assert_untouched(server: &Embedded, inventory: &str) {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn postgres_is_left_as_it_was_and_missing_privileges_are_named() {
     let server = postgres::start_with_superuser(&[]).await.unwrap();
     assert_untouched(&server, "SELECT datname FROM pg_database").await;
@@ -54,6 +55,7 @@ async fn postgres_is_left_as_it_was_and_missing_privileges_are_named() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_mysql_is_left_as_it_was() {
     assert_untouched(&mysql::start_with_superuser(&[]).await.unwrap(), "SHOW DATABASES").await;
 }
@@ -72,6 +74,7 @@ async fn assert_refused(server: &Embedded, setup: &str, operation: &str, cause: 
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn other_databases_are_protected_on_postgres() {
     let server = postgres::start_with_superuser(&[]).await.unwrap();
     sql(&server, "CREATE DATABASE shop").await;
@@ -97,6 +100,7 @@ async fn other_databases_are_protected_on_postgres() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn other_databases_are_protected_on_mysql() {
     let server = mysql::start_with_superuser(&[]).await.unwrap();
     sql(&server, "CREATE DATABASE shop; CREATE DATABASE extra_undo; CREATE TABLE shop.t AS SELECT 7 AS n;\nDELIMITER //\nCREATE FUNCTION wipe() RETURNS int DETERMINISTIC BEGIN DELETE FROM shop.t; RETURN 1; END").await;

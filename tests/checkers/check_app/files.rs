@@ -13,84 +13,98 @@ async fn scenario(name: &str) {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_kill_and_git_clean_lose_nothing() {
     scenario("kill_and_git_clean").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_kill_during_the_backup_or_the_recovery_loses_nothing() {
     scenario("kill_while_copying").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_second_ctrl_c_loses_nothing() {
     scenario("second_ctrl_c").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn the_upload_of_another_program_survives() {
     scenario("foreign_writer").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_volume_is_restored() {
     scenario("volume").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn an_overlay_is_restored() {
     scenario("overlay").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_full_disk_ends_the_check_and_loses_nothing() {
     scenario("full_disk").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_failed_restore_is_finished_by_the_next_check() {
     scenario("full_disk_during_restore").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_checkpoints_share_a_growing_log() {
     scenario("growing_log").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn an_original_that_was_moved_aside_is_put_back() {
     scenario("moved_aside").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_removed_mount_point_ends_the_check() {
     scenario("removed_mount_point").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_file_can_be_renamed_into_a_folder() {
     scenario("rename_into").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_setup_can_recreate_a_folder() {
     scenario("recreated_folder").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn an_absent_folder_stays_absent() {
     scenario("absent_folder").await;
 }

@@ -28,18 +28,21 @@ async fn assert_fix(variant: &str, kind: &str, [old, new]: [&str; 2]) {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_for_update() {
     assert_fix("stale_row", "for-update", ["WHERE id = 2\")", "WHERE id = 2 FOR UPDATE\")"]).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_unique_index() {
     assert_fix("missing_row", "unique-index", ["login text", "login text UNIQUE"]).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_serializable() {
     let connect = "autocommit=True)\n";
     let raised = format!("{connect}db.isolation_level = psycopg.IsolationLevel.SERIALIZABLE\n");
@@ -62,36 +65,42 @@ async fn assert_advice(db: &str, variant: &str, anomaly: &str) -> String {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_gap_lock() {
     assert_advice("mysql", "gap_lock", "gap-lock").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_lock_upgrade() {
     assert_advice("mysql", "lock_upgrade", "lock-upgrade").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_missing_retry() {
     assert_advice("postgres", "missing_retry", "missing-retry").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_replaced_set() {
     assert_advice("postgres", "replace_set", "write-skew").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_lock_order_with_different_guards() {
     assert_advice("postgres", "guarded_order", "lock-order").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_locks_with_different_keys() {
     let finding = assert_advice("postgres", "different_keys", "lost-update").await;
     assert!(finding.contains("but with another key"), "{finding}");

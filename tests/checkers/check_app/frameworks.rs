@@ -25,18 +25,21 @@ async fn assert_race_and_fix(framework: &str) {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_rails_with_sidekiq() {
     assert_race_and_fix("rails").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_laravel_with_its_queue() {
     assert_race_and_fix("laravel").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_fastapi_with_asyncpg() {
     assert_race_and_fix("fastapi").await;
 }

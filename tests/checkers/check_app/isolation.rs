@@ -23,6 +23,7 @@ sys.exit(1)";
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn commands_reach_only_the_ports_that_are_allowed() {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
@@ -65,6 +66,7 @@ async fn commands_reach_only_the_ports_that_are_allowed() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn unavailable_isolation_runs_nothing_and_replaces_the_junit_file() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("races.xml"), "an earlier pass").unwrap();

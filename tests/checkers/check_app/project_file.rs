@@ -40,6 +40,7 @@ async fn init_writes_a_valid_file_for_each_framework_and_overwrites_none() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_seed_is_reused_until_its_input_or_command_changes() {
     let folder = tempfile::tempdir().unwrap();
     let folder = folder.path();
@@ -68,6 +69,7 @@ require('node:http').createServer(async ({ url, headers }, response) => {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn the_cookies_and_the_token_of_prepare_reach_the_operation() {
     let folder = tempfile::tempdir().unwrap();
     let project = r#"
@@ -90,6 +92,7 @@ async fn the_cookies_and_the_token_of_prepare_reach_the_operation() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_failed_prepare_does_not_hide_the_race_of_a_later_operation() {
     let folder = tempfile::tempdir().unwrap();
     let project = r#"

@@ -33,6 +33,7 @@ async fn received(operation: &str) -> String {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_request_arrives_as_it_was_written() {
     let operation = "request = 'POST /é?q=<1>'\njson = { to = 2027-01-02, from = 1.50 }";
     assert_eq!(
@@ -43,6 +44,7 @@ async fn a_request_arrives_as_it_was_written() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn an_operations_own_cookie_joins_those_of_prepare() {
     let operation = "prepare = 'curl -fsS -X POST $APP_URL/auth/login'\nrequest = 'POST /buy'\n\
         headers = { Cookie = 'locale=de' }";
@@ -51,6 +53,7 @@ async fn an_operations_own_cookie_joins_those_of_prepare() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_websocket_passes_the_relay() {
     let app = r#"
 import os, subprocess
@@ -80,6 +83,7 @@ with connect(os.environ["APP_URL"].replace("http", "ws"), proxy=None) as socket:
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn the_stub_reply_with_the_matching_query_wins() {
     let project = TempProject::new(&[]);
     let flags = r#"--stub-reply 'GET /rates [0]' --stub-reply 'GET /rates?base=usd [1]' \
@@ -90,6 +94,7 @@ async fn the_stub_reply_with_the_matching_query_wins() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn an_idempotency_key_belongs_to_one_service() {
     let script = r#"set -e
         [ "$(psql -XAtc 'UPDATE counters SET n = 1 WHERE n = 0')" = 'UPDATE 1' ]

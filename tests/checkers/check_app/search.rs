@@ -19,6 +19,7 @@ fn single_pauses(report: &Value) -> u64 {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_distinct_findings_are_reported_together() {
     let (_, report) = check("", "two_races").await;
     let titles: Vec<&Value> = list(&report, "findings").iter().map(|it| &it["title"]).collect();
@@ -29,6 +30,7 @@ async fn exhaustive_distinct_findings_are_reported_together() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_shards_and_jobs_run_the_same_single_pauses() {
     let flags = ["", "--jobs 2", "--shard 1/2", "--shard 2/2"];
     let mut counts = Vec::new();
@@ -43,6 +45,7 @@ async fn exhaustive_shards_and_jobs_run_the_same_single_pauses() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_strict_rejects_a_search_that_was_cut_short() {
     let (code, report) = check("--strict --budget 1", "crossing_ids").await;
     assert_eq!((code, verdict(&report)), (2, "inconclusive"), "{report:#}");
@@ -50,6 +53,7 @@ async fn exhaustive_strict_rejects_a_search_that_was_cut_short() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_a_replay_fails_although_the_order_of_statements_varies() {
     let (_, found) = check("", "any_order").await;
     let replay = format!("--replay {}", found["findings"][0]["replay"].as_str().unwrap());

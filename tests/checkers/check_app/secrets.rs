@@ -53,12 +53,14 @@ async fn assert_masked(project: &TempProject) {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_recording_is_masked() {
     assert_masked(&project(&format!("record = '{CLIENT}'"))).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn the_request_of_an_operation_is_masked() {
     let operation =
         format!("[operations.save]\nrequest = 'POST /admin/password'\njson = '''{BODY}'''");
@@ -67,12 +69,14 @@ async fn the_request_of_an_operation_is_masked() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn the_request_of_a_command_is_masked() {
     assert_masked(&project(&format!("[operations.save]\nrun = '{CLIENT}'"))).await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn the_output_in_an_error_is_masked() {
     let project = project(&format!("record = '{CLIENT}'"));
     let (code, output) = project.check("--setup \"psql -Xqc 'CREATE TABLE t (n int)'\" --record -- sh -c 'cat body.json; curl -f $APP_URL -d @body.json'").await;

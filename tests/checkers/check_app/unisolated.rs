@@ -18,6 +18,7 @@ fn without(capabilities: &str) -> String {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn either_missing_capability_gives_the_warning_that_names_both() {
     let project = TempProject::new(&[("locklab.toml", FILE)]);
     for capability in ["-sys_admin", "-net_admin"] {
@@ -29,6 +30,7 @@ async fn either_missing_capability_gives_the_warning_that_names_both() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_person_at_a_terminal_is_asked_first_but_ci_is_not() {
     for (ci, answer, is_asked, goes_on) in
         [("", "\n", true, false), ("", "y\n", true, true), ("true", "n\n", false, true)]

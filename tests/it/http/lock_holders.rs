@@ -15,6 +15,7 @@ use crate::support::{
 /// Whatever the lock service is, it names the holder, and this server knows whose order it is.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn every_held_lock_is_listed() {
     let server = Server::full(&[]).await;
     let locks = STRATEGIES.iter().filter(|it| it.family == Family::Lock);

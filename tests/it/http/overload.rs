@@ -94,6 +94,7 @@ async fn probes_are_answered_at_the_connection_limit() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn silent_connection_is_closed_early() {
     let server = Server::start(&[]);
     let mut silent = connect(&server).await;
@@ -175,6 +176,7 @@ async fn one_client_cannot_take_all_viewer_permits() {
 /// What was recorded is read by one after the other, and not in the way of those who buy.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn history_reads_do_not_block_purchases() {
     let (_redis, proxy, server) = Redis::behind_proxy(&["--command-timeout", "60s"]).await;
     server.reset("p", 9).await;

@@ -7,6 +7,7 @@ use crate::support::{locklab_server::Server, redis_server::Redis};
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn an_unusable_ttl_is_rejected_with_the_least_usable_one() {
     let server = Server::full(&[]).await;
     for strategy in STRATEGIES {

@@ -20,6 +20,7 @@ fn k6_command(line: &str) -> (&str, Vec<&str>, &str) {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn the_lab_of_the_readme_runs_as_written() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
@@ -44,6 +45,7 @@ async fn the_lab_of_the_readme_runs_as_written() {
 /// `/live` also shows each run.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn demo_script_runs_as_written() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);

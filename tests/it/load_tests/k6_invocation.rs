@@ -67,6 +67,7 @@ async fn overriding_the_scenario_is_rejected() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn run_without_a_verdict_does_not_pass() {
     let _cpu = reserve(Share::Core).await;
     let stub = Stub::start(&oversold()).await;
@@ -101,6 +102,7 @@ async fn outage_of_an_unused_store_is_ignored() {
 /// Without purchases there is no latency, check or ledger to find fault with.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn run_without_purchases_fails() {
     /// The second of two load generators, which takes the second purchase: there is none before the
     /// end of the one run, and it is too late for the first phase of the other.
@@ -120,6 +122,7 @@ async fn run_without_purchases_fails() {
 /// If nothing is sold, every purchase is still decided, and every ledger is correct.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn run_without_sales_fails() {
     let _cpu = reserve(Share::Core).await;
     let mut response = answer();
@@ -225,6 +228,7 @@ async fn works_behind_a_proxy() {
 /// Provokes the exit codes in the README, and those that it leaves to k6.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exit_codes_match_the_readme() {
     let _cpu = reserve(Share::Core).await;
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../../load-tests/README.md");

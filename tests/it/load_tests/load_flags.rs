@@ -9,6 +9,7 @@ use crate::support::{
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn flags_set_the_load_of_a_race() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
@@ -33,6 +34,7 @@ async fn flags_set_the_load_of_a_race() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn flags_turn_an_arrival_rate_into_a_closed_loop() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
@@ -51,6 +53,7 @@ async fn flags_turn_an_arrival_rate_into_a_closed_loop() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn every_other_script_says_that_it_has_its_own_scenarios() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);

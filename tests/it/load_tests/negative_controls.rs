@@ -18,6 +18,7 @@ const ONE_CRASH: &[&str] = &["CRASHES=1", "RATE=1", "TTL=1ms", "SLACK=1ms"];
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn slow_server_fails_the_run() {
     let _cpu = reserve(Share::Core).await;
     let slow = Behaviour { latency: Duration::from_millis(100), ..Behaviour::default() };
@@ -35,6 +36,7 @@ async fn slow_server_fails_the_run() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn failing_purchases_fail_the_run() {
     let _cpu = reserve(Share::Core).await;
     let mut response = oversold();

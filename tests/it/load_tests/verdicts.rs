@@ -30,6 +30,7 @@ async fn an_iteration_that_throws_fails_the_run() {
 /// The stub sells one unit whatever the load, as if no two purchases had met.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_run_that_tested_nothing_says_so() {
     let _cpu = reserve(Share::Core).await;
     let mut response = stub_response(&[("none", true), ("safe", true)]);
@@ -73,6 +74,7 @@ fn every_scenario_function_is_guarded() {
 /// The stub serves five purchases and then hangs, so k6 runs out of VUs after four seconds.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn breakpoint_blames_the_lock_only_if_purchases_wait_for_it() {
     let _cpu = reserve(Share::Core).await;
     let run = async |wait_ms: u32| {

@@ -49,6 +49,7 @@ async fn a_dropped_acquire_leaves_no_lock() {
 /// others.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn dropped_waiter_leaves_the_queue() {
     for mut harness in all_harnesses().await.into_iter().filter(|harness| harness.lock.has_queue())
     {
@@ -106,6 +107,7 @@ async fn late_renewal_does_not_restore_a_released_lock() {
 /// watchdog.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_purchase_dropped_during_a_renewal_leaves_no_lock() {
     let renewed = STRATEGIES.iter().filter(|row| row.expected == Expected::ExactWhileRenewed);
     let product = Product::default();
@@ -153,6 +155,7 @@ async fn a_dropped_release_leaves_no_lock() {
 /// its ttl; nothing else does.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_dropped_purchase_leaves_no_lock() {
     for mut harness in all_harnesses().await {
         let shop = harness.shop();

@@ -25,9 +25,8 @@ type Hold = (u64, u64);
 /// Lets a foreign client hold the lock of `p`, by the name that it has there, and returns when it
 /// did.
 async fn foreign_holds(client: &str, servers: &str, name: &str) -> Vec<Hold> {
-    let root = ROOT;
-    let output = Command::new(format!("{root}/.venv/bin/python"))
-        .arg(format!("{root}/tests/foreign/{client}.py"))
+    let output = Command::new(format!("{ROOT}/.venv/bin/python"))
+        .arg(format!("{ROOT}/tests/foreign/{client}.py"))
         .args([servers, name, &HOLDS.to_string()])
         .kill_on_drop(true)
         .output()
@@ -116,6 +115,7 @@ async fn assert_no_exclusion(server: &Server, lock: &str, client: impl Future<Ou
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn redis_py_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
     let (redis, server) = Redis::with_server(&[]).await;
@@ -130,6 +130,7 @@ async fn redis_py_and_locklab_exclude_each_other() {
 /// Under a prefix, the lock is the key of that name after the prefix.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn redis_py_finds_the_lock_behind_the_prefix() {
     let _cpu = reserve(Share::Core).await;
     let (redis, server) = Redis::with_server(&["--redis-prefix", "shop:"]).await;
@@ -149,6 +150,7 @@ async fn assert_mutual_exclusion(backends: &Backends, lock: &str, client: &str, 
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn redlock_py_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
     let backends = Backends::with_redlock().await;
@@ -157,6 +159,7 @@ async fn redlock_py_and_locklab_exclude_each_other() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn etcdctl_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
     let backends = Backends::with_etcd().await;
@@ -166,6 +169,7 @@ async fn etcdctl_and_locklab_exclude_each_other() {
 /// Kazoo names its nodes otherwise than Curator and we do.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn kazoo_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
     let backends = Backends::with_zookeeper().await;
@@ -174,6 +178,7 @@ async fn kazoo_and_locklab_exclude_each_other() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_curator_and_locklab_exclude_each_other() {
     let _cpu = reserve(Share::Core).await;
     let backends = Backends::with_zookeeper().await;

@@ -118,6 +118,7 @@ fn interpolate(query: &Query, range: Duration) -> String {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn prometheus_evaluates_every_query() {
     let _cpu = reserve(Share::Core).await;
     let lab = Lab::start(Backends::redis_only(Redis::start().await)).await;
@@ -157,6 +158,7 @@ async fn prometheus_evaluates_every_query() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_every_panel_shows_data() {
     let _cpu = reserve(Share::All).await;
     let lab = Lab::start(Backends::start().await).await;

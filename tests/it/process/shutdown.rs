@@ -70,6 +70,7 @@ async fn exited_redis_leaves_nothing_behind() {
 /// The log's reader has gone: the server still notices outages, and still stops.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_closed_log_breaks_nothing() {
     let redis = Redis::start().await;
     let mut server = Server::start_with_log(

@@ -254,12 +254,14 @@ async fn check(name: &str) {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn how_locks_fail() {
     check("how-locks-fail.md").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn failover() {
     check("failover.md").await;
 }

@@ -83,6 +83,7 @@ async fn each_combination_is_measured_and_the_control_is_caught() {
 /// the others; and what servers use that another process started is not known.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn multi_process_run_shares_load_and_hides_passwords() {
     let _cpu = reserve(Share::Core).await;
     let redis = Redis::start().await;
@@ -103,6 +104,7 @@ async fn multi_process_run_shares_load_and_hides_passwords() {
 /// A strategy without its server is not measured, and that is said; the others are.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn strategy_without_its_server_is_unknown() {
     let closed = ["--redlock-urls", "redis://127.0.0.1:1,redis://127.0.0.1:2,redis://127.0.0.1:3"];
     let load =
@@ -121,6 +123,7 @@ async fn strategy_without_its_server_is_unknown() {
 /// measured is said.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_store_that_hangs_ends_the_race() {
     let redis = Redis::start().await;
     let load = ["compare", "--lock", "safe", "--retry", "none", "--runs", "2", "--duration", "2s"];

@@ -52,6 +52,7 @@ fn checks(report: &Value) -> impl Iterator<Item = &Value> {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn expectation_decides_the_exit_code() {
     for (flags, expected) in [
         (&["--lock=none"][..], 1),
@@ -188,12 +189,14 @@ async fn assert_all_behave_as_registered(processes: &str) {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn every_strategy_behaves_as_registered() {
     assert_all_behave_as_registered("3").await;
 }
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exhaustive_every_strategy_behaves_as_registered_in_one_process() {
     assert_all_behave_as_registered("1").await;
 }
@@ -237,6 +240,7 @@ async fn uninstalled_server_gives_unknown() {
 /// A server that dies in the middle: what was seen before is told, and the rest is unknown.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn server_crash_gives_partial_results() {
     let redis = crate::support::redis_server::Redis::start().await;
     let flags = ["oversell", "--lock=safe", "--delay=8s", "--ttl=60s", "--json"];
@@ -283,6 +287,7 @@ async fn an_unusable_ttl_is_reported_with_the_least_usable_one() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn opposite_lock_order_deadlocks_and_sorted_does_not() {
     let _cpu = reserve(Share::Core).await;
     let locks = "--lock=safe,fenced,postgres-row,mysql-row,optimistic";
@@ -301,6 +306,7 @@ async fn opposite_lock_order_deadlocks_and_sorted_does_not() {
 /// A holder that is killed keeps others out until its lease is over, unless its server sees it go.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn dead_holder_blocks_until_its_lease_expires() {
     let locks = "--lock=safe,naive,watchdog,redlock,etcd,postgres-advisory,mysql-row,atomic,queue";
     // The lease has to last until two others have come.
@@ -332,6 +338,7 @@ async fn dead_holder_blocks_until_its_lease_expires() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn work_outlasting_its_lease_oversells_unless_fenced() {
     let locks = "--lock=safe,watchdog,fenced,mutex,postgres-advisory";
     let report = expected_report(&["crash", "--ttl-edge", "--ttl=500", "--work=1000", locks]).await;
@@ -346,6 +353,7 @@ async fn work_outlasting_its_lease_oversells_unless_fenced() {
 /// store looks at the fencing token.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn stale_holder_writes_unless_fenced() {
     let report =
         expected_report(&["pause", "--lock=safe,watchdog,redlock,fenced,etcd,layered,atomic"])
@@ -397,6 +405,7 @@ async fn fifo_run_proves_nothing_about_the_lock() {
 /// All of it, as the PHP lab did: its controls are caught, its safe lock holds.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn all_php_lab_simulations_are_reproduced() {
     let folder = tempfile::tempdir().unwrap();
     let output = format!("--output={}", folder.path().display());

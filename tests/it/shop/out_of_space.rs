@@ -22,6 +22,7 @@ async fn limit(redis: &Redis, spare: u64) {
 /// Answers to keys fill a Redis. It says so, and a reset makes it as empty as it was.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn reset_frees_memory_in_a_full_redis() {
     let _cpu = reserve(Share::Core).await;
     let (redis, server) = Redis::with_server(&[]).await;
@@ -92,6 +93,7 @@ async fn reset_works_in_a_full_redis() {
 /// Products that no client wants are forgotten, and those that a client wants are not.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn idle_products_expire() {
     let (redis, server) = Redis::with_server(&["--keep", "12s"]).await;
     server.reset("unwanted", 9).await;
@@ -152,6 +154,7 @@ fn on_a_small_disk(folder: &str) -> (Server, PathBuf) {
 /// nothing, says why, and goes on when there is room.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn full_disk_is_reported() {
     const LOCKS: [&str; 2] = ["postgres-row", "mysql-row"];
     let _cpu = reserve(Share::Core).await;

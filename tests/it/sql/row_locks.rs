@@ -101,6 +101,7 @@ async fn externally_locked_row_is_busy() {
 /// retried, and sells nothing later.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_wait_for_a_locked_row_times_out_in_the_database() {
     let product = Product::default();
     for store in SQL_STORES {
@@ -166,6 +167,7 @@ async fn pause_does_not_count_as_row_wait() {
 /// Many buyers wait for one row. Those whose wait ends are busy, and none gets a server error.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn row_wait_timeout_under_contention_is_busy() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&[]);
@@ -194,6 +196,7 @@ async fn carts(server: &Server, rounds: u32, parameters: &str) -> Vec<Reply> {
 /// why, or tries again until it is sold. In sorted order none ever does.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn carts_deadlock_as_given_and_never_sorted() {
     let backends = Backends::with_databases().await;
     let server = backends.server(&POOLS);
@@ -268,6 +271,7 @@ async fn a_connection_killed_before_its_commit_sells_nothing() {
 /// known, and the ledger knows that it is sold.
 #[tokio::test(flavor = "multi_thread")]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_commit_without_a_reply_is_unknown() {
     let backends = Backends::with_databases().await;
     let redis = backends.redis.url();

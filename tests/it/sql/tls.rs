@@ -27,6 +27,7 @@ async fn write_server_file(postgres: &Postgres, name: &str, text: &str) {
 /// Its server asks `shop` for a password and a certificate, and everybody else for nothing.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn postgres_with_tls() {
     let _cpu = reserve(Share::Core).await;
     let authority = Authority::new();
@@ -88,6 +89,7 @@ async fn postgres_with_tls() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn mysql_with_tls() {
     let _cpu = reserve(Share::Core).await;
     let authority = Authority::new();

@@ -159,6 +159,7 @@ async fn the_index_is_found_without_its_slash() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn search_and_copy_work_by_keyboard() {
     let browser = Browser::start().await;
     let server = Server::start(&[]);

@@ -66,6 +66,7 @@ async fn viewers(server: &Server) -> (Viewer, Viewer) {
 /// An oversell is a problem only if the strategy guarantees that there is none.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn oversells_are_charted_and_reported() {
     let (redis, server) = Redis::with_server(&[]).await;
     let (mut live, mut problems) = viewers(&server).await;
@@ -89,6 +90,7 @@ async fn oversells_are_charted_and_reported() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn outages_are_charted_and_reported() {
     let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     let (mut live, mut problems) = viewers(&server).await;
@@ -108,6 +110,7 @@ async fn outages_are_charted_and_reported() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn badge_ignores_the_oversell_of_a_race() {
     let server = Server::start(&[]);
     let mut viewer = Viewer::new(&server, "problems").await;
@@ -122,6 +125,7 @@ async fn badge_ignores_the_oversell_of_a_race() {
 /// A node of Redlock that is away is told, although a majority still votes.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn redlock_node_outage_is_reported() {
     let backends = Backends::with_dedicated_redlock().await;
     let server = backends.server(&["--redlock-timeout", SHORT_TIMEOUT]);
@@ -136,6 +140,7 @@ async fn redlock_node_outage_is_reported() {
 /// Without heartbeats, the page of a paused race could not detect that its server is down.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn idle_streams_send_heartbeats() {
     let server = Server::start(&[]);
     let started = server.post("/races?lesson=pause&lock=safe&ttl=10s").await.with_status(303);
@@ -157,6 +162,7 @@ async fn streams_end_when_the_server_stops() {
 /// An idle server rarely scrapes its metrics, but records an outage that no viewer was watching.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn unwatched_outage_is_recorded() {
     let (redis, server) = Redis::with_server(&SHORT_REDIS_TIMEOUT).await;
     redis.hang();

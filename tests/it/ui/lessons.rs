@@ -54,6 +54,7 @@ async fn html(server: &Server, path: &str) -> String {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn transaction_oversells_beside_its_fix() {
     let backends = Backends::with_postgres().await;
     let server = backends.server(&[]);
@@ -110,6 +111,7 @@ async fn buyers_are_numbered_from_the_top_with_their_process() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn crash_is_on_both_cards() {
     let lesson = Lesson::run(&Server::start(&[]), "crash").await;
     lesson.assert_cards([&[">killed<"], &[">killed<", "It held no lock"]]);
@@ -118,6 +120,7 @@ async fn crash_is_on_both_cards() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn deadlock_is_fixed_by_lock_order() {
     let server = Server::start(&[]);
     let lesson = Lesson::run(&server, "deadlock").await;
@@ -131,6 +134,7 @@ async fn deadlock_is_fixed_by_lock_order() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn slow_work_is_fixed_by_renewal() {
     // A renewal may be over a second late.
     let lesson = Lesson::run(&Server::start(&[]), "long-work&ttl=2s&work=2500ms").await;

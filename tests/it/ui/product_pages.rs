@@ -56,6 +56,7 @@ async fn one_load_test_does_not_fill_the_list() {
 /// one has ended which is renewed.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn product_timeline_ends_at_the_present() {
     let server = Server::start(&[]);
     let renewed = "locklab_lock_renewals_total{lock=\"watchdog\",outcome=\"renewed\"}";

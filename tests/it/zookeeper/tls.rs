@@ -70,6 +70,7 @@ impl TlsServer {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn zookeeper_with_tls() {
     let authority = Authority::new();
     let reserved = Port::take();

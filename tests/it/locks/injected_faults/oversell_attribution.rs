@@ -43,6 +43,7 @@ fn oversold(lab: &HttpLab) -> Vec<(&'static str, usize)> {
 /// The unit is sold by another server, which can know the cause only from the store.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn an_oversell_counts_under_the_strategy_that_lost_the_update() {
     let backends = Backends::start().await;
     let losing = open(&backends).await;
@@ -64,6 +65,7 @@ async fn an_oversell_counts_under_the_strategy_that_lost_the_update() {
 /// earlier sale with a fencing token does not make the unsafe strategies safe.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn several_causes_share_an_oversell() {
     let backends = Backends::start().await;
     let lab = open(&backends).await;
@@ -82,6 +84,7 @@ async fn several_causes_share_an_oversell() {
 /// A holder that presents its fencing token and never writes does not make `none` exact.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_token_without_a_write_hides_no_lost_update() {
     let backends = Backends::start().await;
     let lab = open(&backends).await;
@@ -97,6 +100,7 @@ async fn a_token_without_a_write_hides_no_lost_update() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_reset_deletes_the_sql_record_of_a_lost_update() {
     let backends = Backends::start().await;
     let lab = open(&backends).await;

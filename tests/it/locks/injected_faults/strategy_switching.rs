@@ -28,6 +28,7 @@ async fn assert_correct(lab: &HttpLab, product: &Product, store: Store, sold: i6
 /// Every strategy directly follows every other, without a reset in between.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn every_strategy_sells_after_every_other() {
     let backends = Backends::start().await;
     let lab = open(&backends).await;
@@ -53,6 +54,7 @@ async fn every_strategy_sells_after_every_other() {
 /// fencing token, the late write must not overwrite that sale.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
     let backends = Backends::start().await;
     let pausing = open(&backends).await;
@@ -94,6 +96,7 @@ async fn a_stale_write_is_rejected_whichever_strategy_sold_meanwhile() {
 /// During a rolling upgrade, each version rejects the stale holders of the other.
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn versions_fence_each_other() {
     let backends = Backends::start().await;
     let lab = open(&backends).await;

@@ -152,6 +152,7 @@ fn guide_is_short_and_has_the_code_of_the_advice() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn for_update_on_missing_rows_double_books() {
     const ROLLED_BACK: &[&str] = &["40001"];
     for database in &databases().await {
@@ -171,6 +172,7 @@ async fn for_update_on_missing_rows_double_books() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn parent_lock_admits_one_request() {
     for database in &databases().await {
         for (answers, table) in [(OVERLAP_MYSQL, "booking"), (OVER_LIMIT, "enrolment")] {
@@ -198,6 +200,7 @@ async fn parent_lock_admits_one_request() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn unique_constraint_admits_one_request() {
     let (setup, code) = constraint(SAME_VALUE);
     for database in &databases().await {
@@ -214,6 +217,7 @@ async fn unique_constraint_admits_one_request() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn exclusion_constraint_admits_one_request() {
     let (setup, code) = constraint(OVERLAP_POSTGRES);
     let ignoring_cancelled = setup.replace("&&);", "&&) WHERE (NOT cancelled);");
@@ -236,6 +240,7 @@ async fn exclusion_constraint_admits_one_request() {
 
 #[tokio::test]
 #[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn shared_locks_admit_readers_and_block_a_writer() {
     let page = read(PAGE);
     for database in &databases().await {
