@@ -247,7 +247,7 @@ pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
         result.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted)
     {
         let fingerprint = finding.fingerprint.masked(&result.project.secrets);
-        let is_known = result.project.accepted_entry(&finding.fingerprint).is_some()
+        let is_known = result.pairs[place.pair].accepted_entry(&finding.fingerprint).is_some()
             || new.iter().any(|(other, _)| {
                 other.covers(&fingerprint) && other.statements == fingerprint.statements
             });

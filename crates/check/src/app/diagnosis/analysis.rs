@@ -9,7 +9,7 @@ use crate::app::{
         explanation::Explanation,
         failed_run::{self, FailedRun},
         other_order::{self, OtherOrder},
-        ranking,
+        ranking::{self, Cycle},
     },
     judge::{
         baseline::Baseline,
@@ -40,6 +40,10 @@ pub(crate) struct Diagnosis {
     pub steps: BTreeSet<StepIndex>,
     /// The cycle that the explanation describes, if it has one.
     pub cycle: Vec<Dependency>,
+    /// The steps of each cycle that could explain the harm as well.
+    pub other_cycles: Vec<[StepIndex; 4]>,
+    /// The steps by which users have accepted the finding while it had no explanation.
+    pub former_culprits: Vec<StepIndex>,
     /// The differences of the harm, the gravest first.
     pub differences: Vec<RecordDiff>,
     pub other_order: Option<OtherOrder>,
@@ -90,8 +94,22 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     let triggers = ends.iter().filter_map(|end| timeline.before(*end).next_back());
     steps.extend(triggers.filter(|step| timeline[*step].statement.is_deferred_triggers()));
     steps.extend(ends);
+    let is_fallback = explanation.as_ref().is_some_and(|it| it.is_fallback);
+    let former_culprits = if is_fallback { unexplained(failed, baseline).0 } else { Vec::new() };
+    let other_cycles =
+        cycles.iter().filter(|_| !cycle.is_empty() || is_fallback).map(Cycle::steps).collect();
 
-    Diagnosis { anomaly, explanation, culprits, steps, cycle, differences, other_order }
+    Diagnosis {
+        anomaly,
+        explanation,
+        culprits,
+        steps,
+        cycle,
+        other_cycles,
+        former_culprits,
+        differences,
+        other_order,
+    }
 }
 
 /// The steps around the pause, and those that use the tables that differ.

@@ -157,6 +157,8 @@ pub(crate) struct Explanation {
     pub candidates: Vec<Candidate>,
     /// Whether the cause is an abort or a wait, which no cycle of reads and writes shows.
     pub(super) hides_cycle: bool,
+    /// Whether accepted entries may describe the finding as one without an explanation.
+    pub(super) is_fallback: bool,
 }
 
 impl Explanation {
@@ -168,6 +170,7 @@ impl Explanation {
             context: Vec::new(),
             candidates: Vec::new(),
             hides_cycle: false,
+            is_fallback: false,
         }
     }
 

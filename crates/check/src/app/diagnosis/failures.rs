@@ -151,6 +151,10 @@ pub(super) fn overlapping_calls(FailedRun { timeline, .. }: FailedRun<'_>) -> Op
              that write."
         );
         let explanation = Explanation::new(cause, Advice::LockInCheck).at(&[call]).beside([first]);
-        Some(Explanation { hides_cycle: true, ..explanation.trying([Candidate::Serializable]) })
+        Some(Explanation {
+            hides_cycle: true,
+            is_fallback: true,
+            ..explanation.trying([Candidate::Serializable])
+        })
     })
 }

@@ -8,7 +8,10 @@ use crate::{
         judge::{
             baseline::Baseline, comparison::record::Source, former_harms, harm::Harm, outcome::Run,
         },
-        model::statement::{parsed::Statement, reply::Conflict},
+        model::{
+            statement::{parsed::Statement, reply::Conflict},
+            step::StepIndex,
+        },
         project::accepted::Fingerprint,
     },
     engine::text::shorten,
@@ -20,7 +23,11 @@ pub(crate) fn of(
     diagnosis: &Diagnosis,
     baseline: &Baseline<'_>,
 ) -> Fingerprint {
-    let conflicting = diagnosis.conflicting_steps();
+    let summaries = |steps: &[StepIndex]| {
+        steps.iter().map(|step| summary(&run.steps[*step].statement)).collect()
+    };
+    let cycles = diagnosis.other_cycles.iter().map(|steps| &steps[..]);
+    let former = Some(&diagnosis.former_culprits[..]).filter(|steps| !steps.is_empty());
     let former_harms = former_harms::of(run, baseline);
     Fingerprint {
         operations: baseline.operations.routes(),
@@ -28,7 +35,8 @@ pub(crate) fn of(
         verdict: harm.verdict,
         differences: subjects(harm),
         former_harms: former_harms.iter().map(|harm| (harm.verdict, subjects(harm))).collect(),
-        statements: conflicting.iter().map(|step| summary(&run.steps[*step].statement)).collect(),
+        statements: summaries(&diagnosis.conflicting_steps()),
+        alternatives: cycles.chain(former).map(summaries).collect(),
         run_statements: run.steps.iter().map(|step| summary(&step.statement)).collect(),
         error: error(run),
     }

@@ -34,6 +34,8 @@ pub(crate) struct Fingerprint {
     pub former_harms: Vec<(Verdict, BTreeSet<String>)>,
     /// The verb and the table of each conflicting statement.
     pub statements: BTreeSet<String>,
+    /// The same for each other cycle through the harm. An entry has none.
+    pub alternatives: BTreeSet<BTreeSet<String>>,
     /// The same for every statement of the failing run. An entry has none.
     pub run_statements: BTreeSet<String>,
     /// The class of an unhandled error, and the constraint behind it.
@@ -43,11 +45,19 @@ pub(crate) struct Fingerprint {
 impl Fingerprint {
     /// Whether `other` is this finding, and has not grown.
     pub(crate) fn covers(&self, other: &Self) -> bool {
+        self.covers_harm(other)
+            && (other.statements == self.statements
+                || other.alternatives.contains(&self.statements))
+    }
+
+    /// Likewise, if another version of Locklab has blamed other statements of the same run.
+    fn covers_run(&self, other: &Self) -> bool {
+        self.covers_harm(other) && self.statements.is_subset(&other.run_statements)
+    }
+
+    fn covers_harm(&self, other: &Self) -> bool {
         let has_operations = self.operations == other.operations
             || other.former_operations.as_ref() == Some(&self.operations);
-        // Another version may blame other statements of the same run.
-        let has_statements =
-            self.statements.is_subset(&(&other.statements | &other.run_statements));
         let includes = |verdict: Verdict, differences: &BTreeSet<String>| {
             self.verdict.includes(verdict) && differences.is_subset(&self.differences)
         };
@@ -57,7 +67,7 @@ impl Fingerprint {
                 .former_harms
                 .iter()
                 .any(|(verdict, differences)| includes(*verdict, differences));
-        has_operations && has_statements && (has_harm || has_former_harm)
+        has_operations && (has_harm || has_former_harm)
     }
 
     /// As the file has it. The name of a Redis key or of an outside call may contain a secret.
@@ -67,6 +77,7 @@ impl Fingerprint {
         Self {
             differences: mask(&self.differences),
             statements: mask(&self.statements),
+            alternatives: self.alternatives.iter().map(mask).collect(),
             run_statements: mask(&self.run_statements),
             former_harms: self
                 .former_harms
@@ -94,6 +105,12 @@ impl AcceptedEntry {
     /// Earlier versions wrote their entries unmasked.
     pub(crate) fn matches(&self, finding: &Fingerprint, secrets: &Secrets) -> bool {
         self.fingerprint.covers(finding) || self.fingerprint.covers(&finding.masked(secrets))
+    }
+
+    /// Whether it matches, whichever statements of the run are blamed.
+    pub(crate) fn matches_run(&self, finding: &Fingerprint, secrets: &Secrets) -> bool {
+        self.fingerprint.covers_run(finding)
+            || self.fingerprint.covers_run(&finding.masked(secrets))
     }
 }
 
@@ -139,6 +156,7 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
                 statements,
                 former_operations: None,
                 former_harms: Vec::new(),
+                alternatives: BTreeSet::new(),
                 run_statements: BTreeSet::new(),
                 error,
             },
@@ -209,6 +227,7 @@ mod tests {
             statements: set(statements),
             former_operations: None,
             former_harms: Vec::new(),
+            alternatives: BTreeSet::new(),
             run_statements: BTreeSet::new(),
             error: None,
         }
@@ -235,7 +254,10 @@ mod tests {
         assert!(!entry.covers(&fingerprint(&["a.m", "a.n"], &["SELECT a", "UPDATE a"])));
         let mut other = fingerprint(&["a.n"], &["SELECT c", "UPDATE a"]);
         assert!(!entry.covers(&other));
+        assert!(!entry.covers_run(&other));
         other.run_statements.extend(entry.statements.clone());
+        assert!(entry.covers_run(&other));
+        other.alternatives.insert(entry.statements.clone());
         assert!(entry.covers(&other));
     }
 

@@ -168,7 +168,7 @@ fn accepted(check: &CheckResult<'_>) -> Vec<AcceptedContent> {
         check.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted);
     let content = |(place, finding): (Place, &Finding)| {
         let operations = &check.pairs[place.pair].baseline.operations;
-        let entry = check.project.accepted_entry(&finding.fingerprint);
+        let entry = check.pairs[place.pair].accepted_entry(&finding.fingerprint);
         entry.is_none_or(|entry| lines.insert(entry.line)).then(|| AcceptedContent {
             id: finding.harm.verdict,
             operations: operations.names(),

@@ -131,7 +131,7 @@ impl CheckResult<'_> {
                 && !self.unchecked.iter().any(|(operations, _)| is_own(operations))
                 && !findings
                     .iter()
-                    .any(|(_, finding)| entry.matches(&finding.fingerprint, &project.secrets))
+                    .any(|(_, finding)| entry.matches_run(&finding.fingerprint, &project.secrets))
         };
         project
             .accepted

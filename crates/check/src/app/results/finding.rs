@@ -46,8 +46,8 @@ impl Finding {
     }
 }
 
-/// An accepted finding includes only what its entry would, so that it hides no race with other
-/// statements.
+/// An accepted finding includes only what its entry would, so that it hides no other race in the
+/// same columns.
 impl Known for Vec<Finding> {
     fn includes(&self, harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> bool {
         let (accepted, others): (Vec<&Finding>, Vec<&Finding>) =

@@ -26,6 +26,7 @@ use crate::app::{
         statement::{reply::Conflict, sql_facts::Interior},
         verdict::Severity,
     },
+    project::accepted::{AcceptedEntry, Fingerprint},
     results::{
         finding::{Finding, FollowUp},
         testbed_facts::TestbedFacts,
@@ -177,22 +178,45 @@ impl<'a> PairResult<'a> {
     fn add_finding(&mut self, harm: Harm, run: Run, schedule_number: usize) {
         let accepts_all = self.baseline.operations.project.accepts_all;
         self.findings.push(self.finding(harm, run, schedule_number, accepts_all));
+        // The new finding may claim the entry of an earlier one.
+        for index in 0..self.findings.len() {
+            self.findings[index].severity =
+                self.severity(&self.findings[index].fingerprint, accepts_all);
+        }
+    }
+
+    /// The entry that accepts a finding. Its statements only have to occur in the run, unless they
+    /// are those of another finding: then this is a second race in the same columns.
+    pub(crate) fn accepted_entry(&self, fingerprint: &Fingerprint) -> Option<&'a AcceptedEntry> {
+        let project = self.baseline.operations.project;
+        let is_claimed = |entry: &AcceptedEntry| {
+            self.findings.iter().any(|other| entry.matches(&other.fingerprint, &project.secrets))
+        };
+        let mut entries = project.accepted.iter();
+        project.accepted_entry(fingerprint).or_else(|| {
+            entries.find(|entry| {
+                entry.matches_run(fingerprint, &project.secrets) && !is_claimed(entry)
+            })
+        })
+    }
+
+    fn severity(&self, fingerprint: &Fingerprint, is_accepted: bool) -> Severity {
+        let operations = &self.baseline.operations;
+        let mut former_verdicts = fingerprint.former_harms.iter().map(|(verdict, _)| verdict);
+        let was_allowed =
+            former_verdicts.any(|verdict| operations.project.allowed.contains(verdict));
+        match operations.project.severity(fingerprint.verdict) {
+            Severity::Note => Severity::Note,
+            _ if is_accepted || self.accepted_entry(fingerprint).is_some() => Severity::Accepted,
+            _ if was_allowed || operations.may_be_reset() => Severity::Warning,
+            severity => severity,
+        }
     }
 
     fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
-        let operations = &self.baseline.operations;
         let diagnosis = analysis::diagnose(&harm, &run, &self.baseline);
         let fingerprint = fingerprint::of(&harm, &run, &diagnosis, &self.baseline);
-        let was_allowed = |(verdict, _): &(_, _)| operations.project.allowed.contains(verdict);
-        let severity = match operations.project.severity(harm.verdict) {
-            Severity::Note => Severity::Note,
-            _ if is_accepted || operations.project.accepted_entry(&fingerprint).is_some() => {
-                Severity::Accepted
-            }
-            _ if fingerprint.former_harms.iter().any(was_allowed) => Severity::Warning,
-            _ if operations.may_be_reset() => Severity::Warning,
-            severity => severity,
-        };
+        let severity = self.severity(&fingerprint, is_accepted);
         Finding {
             harm,
             severity,
