@@ -35,8 +35,8 @@ struct ManualPage {
 }
 
 impl ManualPage {
-    fn title(&self) -> &'static str {
-        self.text.lines().next().unwrap_or_default().trim_start_matches("# ")
+    fn title(&self) -> String {
+        self.text.lines().next().unwrap_or_default().trim_start_matches("# ").replace('`', "")
     }
 
     fn document(&self) -> &Document {
@@ -212,7 +212,7 @@ pub async fn documentation(PathParam(name): PathParam) -> Result<Response, Probl
             }
         }
     };
-    Ok(layout(page.title(), Some(page), "", &article).into_response())
+    Ok(layout(&page.title(), Some(page), "", &article).into_response())
 }
 
 fn index() -> Markup {
@@ -286,5 +286,13 @@ fn table_of_contents(sections: &[Section]) -> Markup {
                 a.nested[*level > HeadingLevel::H2] href={ "#" (anchor) } { (heading) }
             }
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn a_title_has_no_markdown() {
+        assert!(super::pages().any(|page| page.title() == "Reference for check-app"));
     }
 }
