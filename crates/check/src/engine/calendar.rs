@@ -1,16 +1,14 @@
 //! Converts dates to Unix times.
 
+use time::Date;
+
 /// The Unix time of `YYYYMMDD[hhmm[ss]]`, in UTC.
 pub(crate) fn unix_time(digits: &str) -> Option<i64> {
-    let field = |at: usize, length: usize| digits.get(at..at + length)?.parse::<i64>().ok();
-    let month = field(4, 2).filter(|it| (1..=12).contains(it))?;
-    let day = field(6, 2).filter(|it| (1..=31).contains(it))?;
-    // Years begin in March, so that the leap day is their last.
-    let year = field(0, 4)? - i64::from(month <= 2);
-    let day_of_year = (153 * ((month + 9) % 12) + 2) / 5 + day - 1;
-    let days = year * 365 + year / 4 - year / 100 + year / 400 + day_of_year - 719_468;
-    let [hour, minute, second] = [8, 10, 12].map(|at| field(at, 2).unwrap_or_default());
-    Some(((days * 24 + hour) * 60 + minute) * 60 + second)
+    let field = |at: usize| digits.get(at..at + 2)?.parse::<u8>().ok();
+    let year = digits.get(..4)?.parse().ok()?;
+    let date = Date::from_calendar_date(year, field(4)?.try_into().ok()?, field(6)?).ok()?;
+    let [hour, minute, second] = [8, 10, 12].map(|at| field(at).unwrap_or_default());
+    Some(date.with_hms(hour, minute, second).ok()?.assume_utc().unix_timestamp())
 }
 
 #[cfg(test)]
@@ -24,6 +22,8 @@ mod tests {
             ("20280229", Some(1_835_395_200)),
             ("20310102030405", Some(1_925_089_445)),
             ("20311301", None),
+            ("20310231", None),
+            ("203101022500", None),
             ("20301233", None),
             ("203101", None),
         ] {

@@ -25,18 +25,11 @@ fn plain(bytes: &[u8]) -> Option<&str> {
 }
 
 fn hexadecimal(bytes: &[u8]) -> String {
-    let digits = bytes.iter().flat_map(|byte| [byte >> 4, byte & 15]);
-    "\\x".chars().chain(digits.filter_map(|digit| char::from_digit(digit.into(), 16))).collect()
+    format!("\\x{}", hex::encode(bytes))
 }
 
 pub(crate) fn binary(text: &str) -> Option<Vec<u8>> {
-    from_hexadecimal(text.strip_prefix("\\x").or_else(|| text.strip_prefix("0x"))?)
-}
-
-fn from_hexadecimal(digits: &str) -> Option<Vec<u8>> {
-    let (pairs, []) = digits.as_bytes().as_chunks::<2>() else { return None };
-    let digit = |byte: u8| char::from(byte).to_digit(16);
-    pairs.iter().map(|[high, low]| Some((digit(*high)? * 16 + digit(*low)?) as u8)).collect()
+    hex::decode(text.strip_prefix("\\x").or_else(|| text.strip_prefix("0x"))?).ok()
 }
 
 /// The content of a value, if it is wrapped in an encoding. A random token has none.
@@ -52,7 +45,7 @@ pub(crate) fn decode(value: &str) -> Option<String> {
     };
     match binary(value) {
         Some(bytes) => content(bytes, false),
-        None => from_hexadecimal(value).and_then(|bytes| content(bytes, true)).or_else(|| {
+        None => hex::decode(value).ok().and_then(|bytes| content(bytes, true)).or_else(|| {
             content(BASE64_STANDARD.decode(value.replace(['\r', '\n'], "")).ok()?, true)
         }),
     }

@@ -131,8 +131,8 @@ impl SeedCache {
         }
         let name = Sha256::digest(fs::canonicalize(".")?.as_os_str().as_encoded_bytes());
         Ok(Some(Self {
-            home: cache.join("locklab/seeds").join(hex(&name)),
-            key: hex(&key.finalize()),
+            home: cache.join("locklab/seeds").join(hex::encode(&name[..16])),
+            key: hex::encode(&key.finalize()[..16]),
         }))
     }
 
@@ -181,8 +181,4 @@ fn digest(path: &Path) -> io::Result<impl AsRef<[u8]> + use<>> {
             length => digest.update(&buffer[..length]),
         }
     }
-}
-
-fn hex(digest: &[u8]) -> String {
-    digest.iter().take(16).map(|byte| format!("{byte:02x}")).collect()
 }

@@ -125,7 +125,7 @@ pub(crate) fn literal(bytes: &[u8]) -> String {
         Ok(text) if text.len() <= VALUE_MAX && text.parse::<f64>().is_ok() => text.to_owned(),
         Ok(text) if !text.contains('\0') => format!("'{}'", shorten(text, VALUE_MAX)),
         _ => {
-            let digits: String = bytes.iter().take(8).map(|byte| format!("{byte:02x}")).collect();
+            let digits = hex::encode(&bytes[..bytes.len().min(8)]);
             format!("0x{digits}{}", if bytes.len() > 8 { "…" } else { "" })
         }
     }

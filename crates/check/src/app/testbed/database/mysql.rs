@@ -645,11 +645,7 @@ fn parse_image(table: &Table, image: &str) -> Row {
     let value = |(column, digits): (&Column, &str)| match digits {
         "N" => None,
         _ if is_binary(column) => Some(format!("0x{digits}")),
-        _ => {
-            let byte = |pair| u8::from_str_radix(str::from_utf8(pair).ok()?, 16).ok();
-            let bytes: Vec<u8> = digits.as_bytes().chunks(2).filter_map(byte).collect();
-            Some(String::from_utf8_lossy(&bytes).into_owned())
-        }
+        _ => Some(String::from_utf8_lossy(&hex::decode(digits).ok()?).into_owned()),
     };
     table.columns.iter().zip(image.split(',')).map(value).collect()
 }
@@ -679,7 +675,7 @@ fn literal(column: &Column, value: &Option<String>) -> String {
         Some(digits) if is_binary(column) => format!("X'{}'", digits.trim_start_matches("0x")),
         Some(number) if NUMBER_TYPES.contains(&column.data_type.as_str()) => number.clone(),
         Some(text) => {
-            let digits: String = text.bytes().map(|byte| format!("{byte:02X}")).collect();
+            let digits = hex::encode_upper(text);
             format!("_utf8mb4 X'{digits}'")
         }
     }
