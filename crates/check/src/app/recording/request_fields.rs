@@ -1,9 +1,14 @@
 //! The named values of a request's query and body.
 
-use hyper::header;
 use serde_json::Value;
 
-use crate::app::{model::rpc::REQUEST_MAX, project::recorded_request::RecordedRequest};
+use crate::app::{
+    model::{
+        multipart::{self, Part},
+        rpc::REQUEST_MAX,
+    },
+    project::recorded_request::RecordedRequest,
+};
 
 const FIELDS_MAX: usize = 1_000;
 
@@ -24,12 +29,10 @@ pub(super) struct Field {
 
 pub(super) fn of(request: &RecordedRequest) -> Vec<Field> {
     let body = &request.body[..request.body.len().min(REQUEST_MAX)];
-    let content_type = request.headers.get(header::CONTENT_TYPE).and_then(|it| it.to_str().ok());
+
     let mut fields = of_form(request.uri.query().unwrap_or_default().as_bytes(), Origin::Query);
-    if let Some((_, boundary)) = content_type.and_then(|value| value.split_once("boundary=")) {
-        let boundary = boundary.split(';').next().unwrap_or_default().trim_matches('"');
-        let text = String::from_utf8_lossy(body);
-        fields.extend(text.split(&format!("--{boundary}")).filter_map(of_part).take(FIELDS_MAX));
+    if let Some(parts) = multipart::parts(&request.headers, body) {
+        fields.extend(parts.filter(|part| !part.is_file).map(of_part).take(FIELDS_MAX));
     } else if let Ok(json) = serde_json::from_slice(body) {
         add_members(&mut fields, &json, Origin::Body);
     } else {
@@ -43,11 +46,8 @@ fn of_form(form: &[u8], origin: Origin) -> Vec<Field> {
     pairs.map(|(name, value)| Field { origin, name, value }).collect()
 }
 
-fn of_part(part: &str) -> Option<Field> {
-    let (head, value) =
-        part.split_once("\r\n\r\n").filter(|(head, _)| !head.contains("filename="))?;
-    let name = head.split_once("name=\"")?.1.split('"').next()?;
-    Some(Field { origin: Origin::Body, name: name.to_owned(), value: value.trim_end().to_owned() })
+fn of_part(Part { name, content, .. }: Part<'_>) -> Field {
+    Field { origin: Origin::Body, name, value: String::from_utf8_lossy(content).into_owned() }
 }
 
 fn add_members(fields: &mut Vec<Field>, json: &Value, origin: Origin) {

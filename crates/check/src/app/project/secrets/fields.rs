@@ -1,10 +1,6 @@
 //! Finds the secrets of a request by the names of their fields.
 
-use std::{
-    collections::BTreeSet,
-    io::{BufRead, Read},
-    iter, mem,
-};
+use std::{collections::BTreeSet, io::Read, iter, mem};
 
 use base64::prelude::{BASE64_STANDARD, Engine};
 use flate2::read::{GzDecoder, ZlibDecoder};
@@ -12,6 +8,10 @@ use hyper::{HeaderMap, Uri, header};
 use percent_encoding::percent_decode_str;
 
 use super::index::WINDOW;
+use crate::app::model::{
+    graphql,
+    multipart::{self, Part},
+};
 
 /// A field whose name contains one of these holds a secret. SECURITY.md has all three lists.
 pub(super) const SECRET_STEMS: [&str; 13] = [
@@ -61,11 +61,11 @@ impl Fields {
         let header = |name| headers.get(name).and_then(|value| value.to_str().ok());
         let inflated = header(header::CONTENT_ENCODING).and_then(|coding| inflate(body, coding));
         let body = inflated.as_deref().unwrap_or(body);
-        let boundary = header(header::CONTENT_TYPE).and_then(|value| parameter(value, "boundary"));
+
         let add_content = |fields: &mut Self| {
             fields.add_form(uri.query().unwrap_or_default(), 0);
-            match boundary {
-                Some(boundary) => fields.add_parts(body, boundary),
+            match multipart::parts(headers, body) {
+                Some(parts) => parts.for_each(|part| fields.add_part(&part)),
                 None => fields.add_file(body),
             }
         };
@@ -129,25 +129,9 @@ impl Fields {
         self.add_text(&decoded, false, 1);
     }
 
-    fn add_parts(&mut self, body: &[u8], boundary: &str) {
-        let delimiter = format!("--{boundary}");
-        let mut rest = body;
-        let lines =
-            iter::from_fn(|| (rest.skip_until(b'\n').ok()? > 0).then_some(body.len() - rest.len()));
-        let ends = lines
-            .filter(|start| body[*start..].starts_with(delimiter.as_bytes()))
-            .chain([body.len()]);
-        let mut start = 0;
-        for end in ends {
-            let part = &body[mem::replace(&mut start, end)..end];
-            let Some(length) = part.windows(4).position(|bytes| bytes == b"\r\n\r\n") else {
-                continue;
-            };
-            let head = String::from_utf8_lossy(&part[..length]);
-            let content = part[length..].trim_ascii();
-            if let Ok(text) = str::from_utf8(content) {
-                self.add_field(parameter(&head, "name").unwrap_or_default(), text, false, 0);
-            }
+    fn add_part(&mut self, part: &Part<'_>) {
+        if let Ok(text) = str::from_utf8(part.content) {
+            self.add_field(&part.name, text, false, 0);
         }
     }
 
@@ -272,35 +256,15 @@ impl Fields {
     }
 }
 
-/// The next string, word or bracket.
+/// The next string, word or bracket. A comment is searched like any other text.
 fn next_token<'a>(rest: &mut &'a str) -> Option<&'a str> {
-    let is_word = |character: char| character.is_alphanumeric() || "_-$".contains(character);
-    let text =
-        &rest[rest.find(|character| is_word(character) || "\"{}[]()<".contains(character))?..];
-    let length = if let Some(block) = text.strip_prefix("\"\"\"") {
-        block.find("\"\"\"").map(|end| end + 6)
-    } else if text.starts_with('"') {
-        let mut quotes = text.match_indices('"').skip(1).map(|(index, _)| index);
-        let is_unescaped =
-            |index: &usize| (index - text[..*index].trim_end_matches('\\').len()).is_multiple_of(2);
-        quotes.find(is_unescaped).map(|end| end + 1)
-    } else {
-        text.find(|character| !is_word(character)).map(|end| end.max(1))
-    };
-    let (token, following) = text.split_at(length.unwrap_or(text.len()));
-    *rest = following;
-    Some(token)
+    *rest = &rest[rest.find(|it| graphql::is_name_character(it) || "\"{}[]()<".contains(it))?..];
+    graphql::next_token(rest)
 }
 
 fn unquoted(token: &str) -> String {
     let decoded = token.contains('\\').then(|| serde_json::from_str(token).ok()).flatten();
     decoded.unwrap_or_else(|| token.trim_matches('"').to_owned())
-}
-
-/// A parameter of a header, as in `form-data; name="a"`.
-fn parameter<'a>(header: &'a str, name: &str) -> Option<&'a str> {
-    let mut pairs = header.split([';', '\r']).filter_map(|pair| pair.trim().split_once('='));
-    pairs.find(|(own, _)| own.eq_ignore_ascii_case(name)).map(|(_, value)| value.trim_matches('"'))
 }
 
 fn inflate(body: &[u8], coding: &str) -> Option<Vec<u8>> {
