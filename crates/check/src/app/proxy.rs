@@ -47,10 +47,17 @@ use crate::{
 const CONNECTIONS_MAX: usize = 150;
 
 #[derive(Clone)]
+pub(crate) struct RedisServer {
+    pub address: SocketAddr,
+    /// Present if the proxy logs in for its clients.
+    pub password: Option<String>,
+}
+
+#[derive(Clone)]
 pub(crate) enum Protocol {
     Sql(Dialect),
-    /// To the server at this address, if Redis is installed.
-    Redis(Option<SocketAddr>),
+    /// `None` if Redis is not installed.
+    Redis(Option<RedisServer>),
     /// To the application at this address.
     Http(SocketAddr),
     Stub(Arc<[StubReply]>),
@@ -112,8 +119,8 @@ async fn relay(client: TcpStream, protocol: Protocol, session: &mut Session) -> 
                 Dialect::Mysql => mysql::relay(Peer::new(client), server, session).await,
             }
         }
-        Protocol::Redis(Some(server)) => {
-            redis::relay(client, connect(server).await?, session).await
+        Protocol::Redis(Some(RedisServer { address, password })) => {
+            redis::relay(client, connect(address).await?, password, session).await
         }
         Protocol::Redis(None) => Err(Closed::Unsupported(format!(
             "connected to Redis, which is not installed. {}",

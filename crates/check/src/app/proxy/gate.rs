@@ -137,6 +137,8 @@ pub(crate) struct Traffic {
     closed: Vec<u32>,
     /// Whether a client has disconnected when it was offered no TLS.
     pub has_refused_plaintext: bool,
+    /// Whether Redis has answered a client with NOAUTH.
+    pub lacks_redis_password: bool,
     /// What a client did that cannot be checked.
     pub violation: Option<String>,
     secrets: Secrets,
@@ -508,6 +510,10 @@ impl Gate {
 
     pub(super) fn record_refused_plaintext(&self) {
         self.update(|traffic| traffic.has_refused_plaintext = true);
+    }
+
+    pub(super) fn record_missing_password(&self) {
+        self.update(|traffic| traffic.lacks_redis_password = true);
     }
 
     /// `description` completes "the application …".

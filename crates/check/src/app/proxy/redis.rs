@@ -28,10 +28,15 @@ const FRAME_MAX: usize = 513 << 20;
 pub(super) async fn relay(
     client: TcpStream,
     server: TcpStream,
+    password: Option<String>,
     session: &mut Session,
 ) -> Result<(), Closed> {
     session.identify(SessionId::Redis(server.local_addr().map_err(|_| Closed::Disconnected)?));
     let mut link = Link::new(client, server).with_limit(FRAME_MAX);
+    if let Some(password) = password {
+        link.exchange(&redis::cmd("AUTH").arg(password).get_packed_command(), false).await?;
+    }
+
     loop {
         let frame = tokio::select! {
             push = link.server.next(resp::reply) => {
@@ -89,6 +94,9 @@ pub(super) async fn relay(
         let response = link.exchange(&frame.bytes, is_blocking).await?;
         let summary = resp::words(&response.value).join(" ");
         let is_error = matches!(response.value, Value::ServerError(_));
+        if response.bytes.starts_with(b"-NOAUTH") {
+            session.gate.record_missing_password();
+        }
         let reply = if is_error { Reply::error(&summary, None) } else { Reply::Value(summary) };
         if let Some((_, script)) = worker_script.filter(|_| reply.is_empty()) {
             session.gate.keep_empty_reply(&script, &response.bytes);

@@ -330,7 +330,13 @@ impl Recorder<'_, '_> {
         let reason = format!("the application answered {route} with {}", request.status);
         let Inconclusive(mut text) = self.testbed.commands.explain(&reason, &[]).await;
         match self.latest_output() {
-            output if output.is_empty() => text += "\nIt printed nothing, so look in its log.",
+            output if output.is_empty() => {
+                text += "\nIt printed nothing, so look in its log.";
+                for response in run.exchanges.iter().filter(|it| !it.body.is_empty()) {
+                    text +=
+                        &format!("\n{}", context.project.secrets.mask_output(&response.describe()));
+                }
+            }
             output => text += &output,
         }
         context.notify(&format!("While recording, {text}"));

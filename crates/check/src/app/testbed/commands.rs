@@ -163,6 +163,10 @@ impl Commands<'_> {
             text += "\nA client seems to require TLS, which the test database does not offer. \
                 Turn TLS off for this check: for example, with sslmode=disable or --skip-ssl.";
         }
+        if traffic.lacks_redis_password {
+            text += "\nRedis answered NOAUTH. Make the client use REDIS_URL or REDIS_PASSWORD, or \
+                     pass --isolate, with which Redis needs no password.";
+        }
         let lookup = isolation::has_refused_datagram().then(|| {
             "Your commands are isolated, so they cannot look up host names. If they need the \
              network, pass --no-isolate"

@@ -26,7 +26,7 @@ use crate::{
             table::Change,
         },
         project::prerequisites,
-        proxy::{self, Protocol, direct_access::Bypass, gate::Gate},
+        proxy::{self, Protocol, RedisServer, direct_access::Bypass, gate::Gate},
         testbed::{
             app_startup,
             checkpoints::Checkpoints,
@@ -39,6 +39,7 @@ use crate::{
             },
             environment::{Addresses, Environment},
             files::FileSnapshot,
+            isolation,
             redis_dump::RedisDump,
             redis_seed::RedisSeed,
             seed::{Seed, SeedCache},
@@ -235,12 +236,16 @@ impl<'a> Testbed<'a> {
     /// Starts the proxies of a slot, or of the setup.
     async fn listen(&mut self, slot: Option<Slot>) -> Fallible<Addresses> {
         let Commands { project, gate, .. } = &self.commands;
+        let redis = self.redis_server.as_ref().map(|server| RedisServer {
+            address: server.address(),
+            // With isolation, only the user's commands can reach the proxy.
+            password: isolation::is_active().then(|| server.password().to_owned()),
+        });
         let mut start =
             async |protocol| proxy::start(&mut self.proxies, protocol, gate, slot).await;
         Ok(Addresses {
             database: start(Protocol::Sql(project.db)).await?,
-            redis: start(Protocol::Redis(self.redis_server.as_ref().map(Embedded::address)))
-                .await?,
+            redis: start(Protocol::Redis(redis)).await?,
             stub: start(Protocol::Stub(Arc::clone(&project.stub_replies))).await?,
             smtp: start(Protocol::Smtp).await?,
             app: reserve_port()?,
