@@ -70,6 +70,19 @@ impl Command {
         })
     }
 
+    /// Its first keys, and the further ones among its first arguments.
+    pub(crate) fn named_keys(&self) -> impl Iterator<Item = &Vec<u8>> {
+        let declared = || str::from_utf8(self.arguments.get(1)?).ok()?.parse().ok();
+        let (start, count, stride) = match self.name.as_str() {
+            name if is_script(name) => (2, declared().unwrap_or(0), 1),
+            "DEL" | "EXISTS" | "MGET" | "UNLINK" | "WATCH" => (0, usize::MAX, 1),
+            "MSET" | "MSETNX" => (0, usize::MAX, 2),
+            _ => (0, 0, 1),
+        };
+        let further = self.arguments.iter().skip(start).step_by(stride).take(count);
+        self.keys.iter().map(|(_, key)| key).chain(further)
+    }
+
     /// Adds a command to this `MULTI`.
     pub(crate) fn queue(&mut self, command: Self) {
         if self.keys.len() < KEYS_MAX {

@@ -115,6 +115,18 @@ impl Link {
         })?
     }
 
+    /// Sends a command of the proxy's own. The client gets only the messages before its reply.
+    pub(crate) async fn query(&mut self, command: &[u8]) -> Result<Value, Closed> {
+        self.server.send(command).await;
+        loop {
+            let frame = self.server.next(resp::reply).await?;
+            if !self.is_push(&frame.value) {
+                return Ok(frame.value);
+            }
+            self.client.send(&frame.bytes).await;
+        }
+    }
+
     /// The reply to the pending command. Its bytes include the messages that came before it.
     async fn await_reply(&mut self, is_blocking: bool) -> Result<Frame, Closed> {
         let mut bytes = Vec::new();

@@ -25,6 +25,7 @@ pub(super) fn has_skipped_turn(run: &Run, role: Role) -> bool {
 fn is_refused_claim(run: &Run, index: StepIndex) -> bool {
     let claim = &run.steps[index];
     let has_failed = claim.statement.is_script() && claim.reply.is_empty()
+        || claim.is_void_script()
         || claim.is_void_write()
         || claim.reply.conflict() == Some(Conflict::Constraint);
     let writes_it = |other: StepIndex| {

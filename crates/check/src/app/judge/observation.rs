@@ -96,10 +96,7 @@ impl Observer {
             if contention::has_skipped_turn(run, role) {
                 outcome.skipped.insert(role);
             }
-            let is_conflict = |step: &Step| {
-                step.is_refused_lock() || step.is_void_write() || step.reply.conflict().is_some()
-            };
-            if run.steps_of(role).any(is_conflict) {
+            if run.steps_of(role).any(Step::may_report_conflict) {
                 outcome.contended.insert(role);
             }
             let in_body = || rpc_error(run, role).filter(|_| !outcome.succeeded.contains(&role));
@@ -135,7 +132,7 @@ fn message(run: &Run, step: &Step) -> Option<Record> {
                 true => name.ends_with("PUBLISH"),
                 false => {
                     MESSAGE_COMMANDS.contains(&name)
-                        || redis_command::is_script(name) && step.has_effect()
+                        || redis_command::is_script(name) && !step.reply.is_empty()
                 }
             };
             let (name, _) = statement.commands.iter().find(|(name, _)| is_message(name))?;

@@ -147,7 +147,7 @@ fn of_writes(earlier: &Step, later: &Step) -> Overlap {
 
 fn of_keys(one: &Step, other: &Step) -> Overlap {
     let keys = |step: &Step| -> BTreeSet<KeyId> {
-        step.statement.commands.iter().map(|(_, key)| (step.database, key.clone())).collect()
+        step.statement.keys.iter().map(|key| (step.database, key.clone())).collect()
     };
     let lists_keys =
         one.statement.commands.iter().any(|(name, _)| name == "KEYS" || name == "SCAN");

@@ -87,6 +87,9 @@ pub(crate) struct Step {
     /// Whether a worker also sends it while it is idle. It then runs without a pause.
     pub is_poll: bool,
     pub tampering: Option<Tampering>,
+    /// Whether Redis has counted a change for it. `None` if that was not measured.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub has_written: Option<bool>,
     /// Whether its worker had another step on the same rows in progress, as two jobs at once have.
     #[serde(default)]
     pub overlaps_job: bool,
@@ -145,7 +148,7 @@ impl Step {
         match statement.kind {
             Kind::Read => true,
             Kind::Write => statement.is_locking() && !statement.tables.is_empty(),
-            Kind::Redis => !statement.may_change(),
+            Kind::Redis => !statement.may_change() || self.is_void_script(),
             _ => false,
         }
     }
@@ -155,6 +158,26 @@ impl Step {
         self.is_void_write()
             || self.reply.conflict() == Some(Conflict::Constraint)
             || self.statement.is_redis_claim() && self.reply.is_empty()
+    }
+
+    /// Whether a Redis script has run, and changed no key.
+    pub(crate) fn is_void_script(&self) -> bool {
+        self.statement.is_script() && self.has_written == Some(false) && !self.reply.is_error()
+    }
+
+    /// Whether Redis has aborted a transaction, because a watched key had changed.
+    fn is_aborted_transaction(&self) -> bool {
+        self.statement.is_redis_transaction()
+            && matches!(&self.reply, Reply::Value(it) if it == "nil")
+    }
+
+    /// Whether its reply may have told its sender that another actor came first.
+    pub(crate) fn may_report_conflict(&self) -> bool {
+        self.is_refused_lock()
+            || self.is_void_write()
+            || self.is_void_script()
+            || self.is_aborted_transaction()
+            || self.reply.conflict().is_some()
     }
 
     /// Whether a try-lock said that another actor has the lock.
@@ -183,8 +206,14 @@ impl Step {
             .iter()
             .any(|(name, _)| name.contains("INCR") || name.contains("DECR") || name == "HSET");
         let is_lookup = self.statement.kind == Kind::Call && self.reply == Reply::Done;
-        let is_void =
-            is_lookup || self.reply.is_error() || self.reply.is_empty() && !may_return_zero;
+        let is_void = match self.has_written {
+            Some(true) => false,
+            _ if self.reply.is_error() || self.is_void_script() => true,
+            _ if self.statement.is_redis_transaction() && !self.is_poll => {
+                self.is_aborted_transaction()
+            }
+            _ => is_lookup || self.reply.is_empty() && !may_return_zero,
+        };
         is_answered && self.statement.may_change() && !is_void
     }
 }

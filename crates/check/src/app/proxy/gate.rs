@@ -267,6 +267,14 @@ impl Gate {
         });
     }
 
+    pub(super) fn record_write(&self, ticket: Ticket<StepIndex>, has_written: bool) {
+        self.update_silently(|traffic| {
+            if traffic.run == ticket.run {
+                traffic.steps[ticket.index].has_written = Some(has_written);
+            }
+        });
+    }
+
     pub(crate) fn tamper(&self, index: StepIndex, tampering: Tampering) {
         self.update(|traffic| traffic.steps[index].tampering = Some(tampering));
     }

@@ -1,6 +1,6 @@
 //! Relays a Redis connection. Each command that reads or writes keys is a step.
 
-use redis::Value;
+use redis::{InfoDict, Value};
 use tokio::{
     net::TcpStream,
     time::{self, Duration},
@@ -68,6 +68,9 @@ pub(super) async fn relay(
             link.client.send(&reply).await;
             continue;
         }
+        // `INFO` would be queued in a transaction, and other clients write during a blocking command.
+        let is_measurable = !is_exec && !is_blocking && worker.is_none();
+        let may_write = statement.as_ref().is_some_and(Statement::may_change);
         let is_fetch = is_blocking && statement.is_some() && worker.is_some();
         match blocking_timeout(&frame.value).filter(|_| is_fetch) {
             None => session.hold(statement).await?,
@@ -91,7 +94,13 @@ pub(super) async fn relay(
             link.client.send(format!("-REJECTED {REJECTION}\r\n").as_bytes()).await;
             continue;
         }
+        let is_measured = is_measurable && may_write && session.is_pausable();
+        let before = if is_measured { write_count(&mut link).await? } else { None };
         let response = link.exchange(&frame.bytes, is_blocking).await?;
+        if before.is_some() {
+            session.record_write(write_count(&mut link).await? != before);
+        }
+
         let summary = resp::words(&response.value).join(" ");
         let is_error = matches!(response.value, Value::ServerError(_));
         if response.bytes.starts_with(b"-NOAUTH") {
@@ -124,6 +133,13 @@ fn blocking_timeout(command: &Value) -> Option<Duration> {
         _ => number(items.last()?)?,
     };
     Duration::try_from_secs_f64(seconds).ok().filter(|timeout| !timeout.is_zero())
+}
+
+/// How many changes the server has made. Only this tells whether a script has written.
+async fn write_count(link: &mut Link) -> Result<Option<u64>, Closed> {
+    let info = link.query(b"INFO persistence\r\n").await?;
+    let info = redis::from_redis_value::<InfoDict>(info).ok();
+    Ok(info.and_then(|info| info.get("rdb_changes_since_last_save")))
 }
 
 #[cfg(test)]

@@ -201,6 +201,7 @@ impl Session {
             database: self.database,
             is_poll: false,
             tampering: None,
+            has_written: None,
             overlaps_job: false,
             follows_response: false,
             client_port: self.client_port,
@@ -278,6 +279,13 @@ impl Session {
         let Some((slot, queues)) = self.slot.zip(self.fetch.take()) else { return false };
         self.gate.end_fetch(slot, &queues);
         true
+    }
+
+    /// Notes whether the Redis command in progress has changed a key.
+    pub(crate) fn record_write(&self, has_written: bool) {
+        if let Some(ticket) = self.step {
+            self.gate.record_write(ticket, has_written);
+        }
     }
 
     /// Whether its statements are steps at present.

@@ -97,6 +97,8 @@ pub(crate) struct Statement {
     pub inserted_keys: BTreeMap<String, Vec<Vec<String>>>,
     /// The Redis commands that it runs, each with its first key.
     pub commands: Vec<(String, Vec<u8>)>,
+    /// Every Redis key that its first arguments name.
+    pub keys: BTreeSet<Vec<u8>>,
     pub script_hash: Option<String>,
     pub footprint: Footprint,
     pub interior: Interior,
@@ -346,6 +348,7 @@ impl Statement {
             set.insert(REDIS, &BTreeSet::from([String::from_utf8_lossy(key).into_owned()]));
         }
         statement.commands.clone_from(&command.keys);
+        statement.keys = command.named_keys().cloned().collect();
         statement.script_hash.clone_from(&command.script_hash);
         let values = command.arguments.iter().map(|it| String::from_utf8_lossy(it).into_owned());
         statement.clauses.values = values.collect();
@@ -429,6 +432,10 @@ impl Statement {
 
     pub(crate) fn is_script(&self) -> bool {
         self.commands.iter().any(|(name, _)| redis_command::is_script(name))
+    }
+
+    pub(crate) fn is_redis_transaction(&self) -> bool {
+        matches!(&self.source, Some(Source::Redis(command)) if command.name == "EXEC")
     }
 
     /// Whether it deletes a Redis key, or is a script that may.
