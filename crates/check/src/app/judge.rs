@@ -5,6 +5,7 @@ pub(crate) mod baseline_gaps;
 pub(crate) mod comparison;
 mod contention;
 pub(crate) mod credibility;
+mod data_keys;
 mod differences;
 pub(crate) mod evidence;
 pub(crate) mod former_harms;

@@ -2,6 +2,7 @@
 
 pub(crate) mod accepted;
 pub(crate) mod cli_flags;
+pub(crate) mod database_kind;
 pub(crate) mod dotenv;
 pub(crate) mod example;
 pub(crate) mod ignored_data;

@@ -45,6 +45,8 @@ use crate::{
 };
 
 const CONNECTIONS_MAX: usize = 150;
+const NO_SQL: &str =
+    "connected to an SQL database, but `db` is redis. Pass --db postgres or --db mysql";
 
 #[derive(Clone)]
 pub(crate) struct RedisServer {
@@ -112,7 +114,8 @@ async fn relay(client: TcpStream, protocol: Protocol, session: &mut Session) -> 
     };
     match protocol {
         Protocol::Sql(dialect) => {
-            let server = session.database_server().ok_or(Closed::Disconnected)?;
+            let server =
+                session.database_server().ok_or_else(|| Closed::Unsupported(NO_SQL.to_owned()))?;
             let server = Peer::new(connect(server).await?);
             match dialect {
                 Dialect::Postgres => postgres::relay(Peer::new(client), server, session).await,

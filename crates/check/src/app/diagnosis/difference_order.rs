@@ -54,6 +54,7 @@ fn rank(difference: &RecordDiff, statements: &[&Statement]) -> impl Ord + use<> 
         // Several rows too many are more than the trace of one step.
         surplus <= Some(1),
         !is_written,
-        surplus.is_none(),
+        // In Redis, a new field says less than a wrong value.
+        surplus.is_none() != (difference.source == Source::Redis),
     )
 }

@@ -15,6 +15,7 @@ use crate::app::{
     },
     model::{
         ids::Role,
+        redis_key,
         statement::{
             reply::Reply,
             sql_facts::{Kind, Verb},
@@ -190,7 +191,12 @@ pub(super) fn writes(step: &Step, difference: &RecordDiff) -> bool {
     let statement = &step.statement;
     match difference.source {
         Source::Reply => false,
-        Source::Redis => step.written_keys().any(|(_, key)| key == difference.name.as_bytes()),
+        Source::Redis => {
+            let is_it = |key: &Vec<u8>| {
+                key == difference.name.as_bytes() || redis_key::pattern(key) == difference.name
+            };
+            !step.is_read() && statement.keys.iter().any(is_it)
+        }
         Source::Call | Source::Email => statement.call_name() == Some(&difference.name),
         Source::Table if statement.target != Some(table::word(&difference.name)) => false,
         Source::Table => match &difference.kind {

@@ -28,7 +28,7 @@ pub(crate) fn of(
     };
     let cycles = diagnosis.other_cycles.iter().map(|steps| &steps[..]);
     let former = Some(&diagnosis.former_culprits[..]).filter(|steps| !steps.is_empty());
-    let former_harms = former_harms::of(run, baseline);
+    let former_harms = former_harms::of(harm, run, baseline);
     Fingerprint {
         operations: baseline.operations.routes(),
         former_operations: baseline.operations.former_routes(),

@@ -10,7 +10,7 @@ use crate::{
             gap::{self, Gap, Gaps},
             success,
         },
-        model::{ids::Role, statement::reply::Reply, step::Step, table},
+        model::{ids::Role, redis_key, statement::reply::Reply, step::Step, table},
     },
     engine::redis_command::KeyId,
 };
@@ -83,6 +83,14 @@ fn is_read_and_written(baseline: &Baseline<'_>, cell: &Uncompared) -> bool {
     let table = table::word(&cell.table);
     let column = cell.column.to_lowercase();
     let steps = baseline.serial.iter().flat_map(|run| &run.steps);
+    let reads_key = |step: &Step| {
+        step.is_read()
+            && step.statement.keys.iter().any(|key| redis_key::pattern(key) == cell.table)
+    };
+    if cell.row.is_some() && steps.clone().any(reads_key) {
+        return true;
+    }
+
     let mut uses = steps.filter(|step| step.statement.tables.contains(&table));
     let is_assigned =
         |step: &Step| step.statement.clauses.assignments.iter().any(|it| it.column == column);

@@ -12,5 +12,6 @@ pub(crate) mod record_diff;
 pub(crate) mod shape;
 #[cfg(test)]
 mod tests;
-mod tokens;
+
+pub(crate) mod key_records;
 mod variables;

@@ -23,7 +23,7 @@ use crate::{
 
 #[derive(Debug, Clone)]
 pub(super) enum Difference {
-    /// In a row or an outside call.
+    /// In a row or an outside call, or in a key if Redis is the only store.
     Data(RecordDiff),
     /// Each row has a counterpart, but no renaming of the generated values fits all of them.
     Renaming,
@@ -46,8 +46,8 @@ pub(super) enum Difference {
     Reply(RecordDiff),
     /// Each reply fits, but not under the renaming of the rows.
     ReplyRenaming,
-    /// In the value of a Redis key.
-    KeyValue(RecordDiff),
+    /// In the value of a Redis key beside an SQL database.
+    KeyValue(KeyId, RecordDiff),
     ExtraKey(KeyId),
     MissingKey(KeyId),
     /// In the notifications, increments or outside lookups with this name.
@@ -139,13 +139,16 @@ fn in_keys<'a>(
             patterns.iter().map(|pattern| pattern.mismatch(value, outcome.clock)).collect();
         if let Some([value, serial_value]) = mismatches.into_iter().flatten().next() {
             let cell = Cell { value, serial_value, ..Cell::default() };
-            differences.push(Difference::KeyValue(RecordDiff {
-                source: Source::Redis,
-                name: String::from_utf8_lossy(&key.1).into_owned(),
-                row: Vec::new(),
-                kind: DiffKind::Changed { cells: vec![cell] },
-                is_unkeyed_call: false,
-            }));
+            differences.push(Difference::KeyValue(
+                key.clone(),
+                RecordDiff {
+                    source: Source::Redis,
+                    name: String::from_utf8_lossy(&key.1).into_owned(),
+                    row: Vec::new(),
+                    kind: DiffKind::Changed { cells: vec![cell] },
+                    is_unkeyed_call: false,
+                },
+            ));
         }
     }
     differences

@@ -2,13 +2,34 @@
 //! under those verdicts.
 
 use crate::app::{
-    judge::{baseline::Baseline, harm::Harm, outcome::Run},
+    judge::{baseline::Baseline, comparison::record::Source, harm::Harm, outcome::Run},
     model::{exchange::Exchange, ids::Role, plan::Experiment, verdict::Verdict},
 };
 
+pub(crate) fn of(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
+    let mut harms = without_refusals(run, baseline);
+    harms.extend(with_keys_as_cache(harm, run));
+    harms
+}
+
+/// Beside an SQL database, every Redis key counted as a cache, which wrong rows would hide.
+fn with_keys_as_cache(harm: &Harm, run: &Run) -> Option<Harm> {
+    let (keys, rows): (Vec<_>, Vec<_>) =
+        harm.differences.iter().cloned().partition(|it| it.source == Source::Redis);
+    if keys.is_empty() || run.state.key_changes.is_some() {
+        return None;
+    }
+    let has_same_endings =
+        harm.serial_successes == run.outcome.succeeded && run.outcome.errors.is_empty();
+    Some(match rows.is_empty() && has_same_endings {
+        true => Harm { verdict: Verdict::Cache, ..harm.clone() },
+        false => Harm { differences: rows, ..harm.clone() },
+    })
+}
+
 /// The harms that a run may have if a refusal inside a 200 counts as a success. Both operations
 /// then succeed, so the run is compared with the orders that have both.
-pub(crate) fn of(run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
+fn without_refusals(run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
     let has_refusal_in_body =
         |run: &Run| run.outcome.refusals.keys().any(|role| is_refused_in_body(run, *role));
     let is_affected = baseline.serial.iter().chain([run]).any(has_refusal_in_body);

@@ -16,6 +16,7 @@ use crate::{
         judge::{
             baseline::Baseline,
             comparison::record_diff::RecordDiff,
+            data_keys,
             differences::{self, Difference},
             gap::{self, Gap, Gaps},
             harm::Harm,
@@ -56,7 +57,13 @@ pub(crate) fn judge(
     };
     let candidates = candidates(&run.outcome, experiment, &baseline.references, &empty);
     let closest = candidates.into_iter().map(compare).min_by_key(distance);
-    closest.unwrap_or_else(|| compare(baseline.references.nearest(&run.outcome)))
+    closest.unwrap_or_else(|| {
+        // Some differences in keys are tolerated, so an order that does not match may still pass it.
+        let peers =
+            baseline.references.peers(&run.outcome).filter(|_| run.state.key_changes.is_some());
+        let passing = peers.map(compare).find(|judgement| judgement.harms.is_empty());
+        passing.unwrap_or_else(|| compare(baseline.references.nearest(&run.outcome)))
+    })
 }
 
 /// The serial orders that a run may be equivalent to.
@@ -132,7 +139,13 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         Consequence::Gap(Gap::UncomparedValue, format!("{}, {remark}", gap::key_name(key)))
     };
     match difference {
-        Difference::Data(diff) => Consequence::Harm(data_verdict(comparison), Some(diff)),
+        Difference::Data(diff) => match data_keys::doubt(comparison, &diff) {
+            Some(remark) => key_gap(&(0, diff.name.into_bytes()), remark),
+            None => Consequence::Harm(data_verdict(comparison), Some(diff)),
+        },
+        Difference::KeyValue(key, diff) if data_keys::is_data(comparison.baseline, &key) => {
+            Consequence::Harm(data_verdict(comparison), Some(diff))
+        }
         Difference::Renaming
         | Difference::Success(_)
         | Difference::Failure(_)
@@ -144,7 +157,7 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         Difference::Constraint(_) => Consequence::Harm(Verdict::Constraint, None),
         Difference::InsertOrder => Consequence::Harm(Verdict::InsertOrder, None),
         Difference::Reply(diff) => Consequence::Harm(Verdict::Reply, Some(diff)),
-        Difference::KeyValue(diff) => Consequence::Harm(Verdict::Cache, Some(diff)),
+        Difference::KeyValue(_, diff) => Consequence::Harm(Verdict::Cache, Some(diff)),
         Difference::ReplyRenaming => {
             Consequence::Gap(Gap::UncomparedValue, "the ids in a reply".to_owned())
         }
@@ -191,6 +204,7 @@ fn is_double_delete(Comparison { run, reference, .. }: &Comparison<'_>) -> bool 
 fn only_unkeyed_calls_differ(comparison: &Comparison<'_>) -> bool {
     comparison.differences.iter().all(|difference| match difference {
         Difference::Data(diff) => diff.is_unkeyed_call,
+        Difference::KeyValue(key, _) => !data_keys::is_data(comparison.baseline, key),
         other => !matches!(other, Difference::Renaming),
     })
 }

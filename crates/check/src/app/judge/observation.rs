@@ -10,8 +10,11 @@ use serde_json::{Map, Value};
 use crate::{
     app::{
         judge::{
-            comparison::record::{self, Record, Source},
-            contention,
+            comparison::{
+                key_records,
+                record::{self, Record, Source},
+            },
+            contention, data_keys,
             outcome::{Outcome, Run, UnhandledError},
             stack_trace,
             success::Success,
@@ -45,6 +48,8 @@ pub(crate) struct Observer {
     /// Which responses of A and of B are successes.
     successes: [Success; 2],
     pub worker_names: WorkerNames,
+    /// The Redis keys that every serial run reads.
+    read_keys: BTreeSet<Vec<u8>>,
 }
 
 impl Observer {
@@ -54,7 +59,12 @@ impl Observer {
                 if operations.has_one_operation() { &Role::OPERATIONS[..] } else { &[role] };
             Success::learn(operations.get(role), roles, serial, ignored)
         });
-        Self { ignored: ignored.clone(), successes, worker_names: WorkerNames::default() }
+        Self {
+            ignored: ignored.clone(),
+            successes,
+            worker_names: WorkerNames::default(),
+            read_keys: data_keys::read_keys(serial),
+        }
     }
 
     pub(super) fn success(&self, role: Role) -> &Success {
@@ -71,15 +81,37 @@ impl Observer {
     pub(crate) fn update(&self, run: &mut Run) {
         let ignored = &self.ignored;
         let FinalState { clock, changes, calls, violation, keys, expired_keys, .. } = &run.state;
+        let data = Vec::from_iter(data_keys::changes(run, &self.read_keys));
+        let key_records = data.iter().copied().flat_map(key_records::of).collect();
+        // Without a queue, every key is compared, and only a published message is not.
+        let compares_all_keys = run.state.key_changes.is_some() && run.state.queue_keys.is_empty();
+        let is_compared = |step: &Step| {
+            let is_data =
+                compares_all_keys || data.iter().any(|it| step.statement.keys.contains(&it.key.1));
+            let publishes =
+                step.statement.commands.iter().any(|(name, _)| name.ends_with("PUBLISH"));
+            step.statement.kind == Kind::Redis && is_data && !publishes
+        };
+
         let mut outcome = Outcome {
             clock: *clock,
-            records: [record::of_rows(changes, ignored), record::of_calls(calls, ignored)].concat(),
+            records: [
+                record::of_rows(changes, ignored),
+                record::of_calls(calls, ignored),
+                key_records,
+            ]
+            .concat(),
             keys: keys
                 .iter()
                 .map(|(key, value)| (key.clone(), record::normalized(value)))
                 .collect(),
             violation: violation.clone(),
-            messages: run.steps.iter().filter_map(|step| message(run, step)).collect(),
+            messages: run
+                .steps
+                .iter()
+                .filter(|step| !is_compared(step))
+                .filter_map(|step| message(run, step))
+                .collect(),
             has_expired_lease: has_shared_lease(run, expired_keys),
 
             ..Outcome::default()

@@ -90,7 +90,7 @@ impl References {
 
     /// The references with the same successes. A serial run with one operation allows the other one
     /// to abort, as in optimistic locking, or to skip its turn.
-    fn peers<'a>(&'a self, outcome: &'a Outcome) -> impl Iterator<Item = &'a Reference> {
+    pub(super) fn peers<'a>(&'a self, outcome: &'a Outcome) -> impl Iterator<Item = &'a Reference> {
         let active = &outcome.succeeded - &outcome.skipped;
         let is_peer =
             move |it: &&Reference| [&outcome.succeeded, &active].contains(&it.succeeded());

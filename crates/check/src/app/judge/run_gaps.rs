@@ -89,6 +89,9 @@ fn tables_with_delayed_jobs(run: &Run) -> impl Iterator<Item = String> {
 
 /// The Redis keys that a run has set, but that could not be read back.
 fn unread_keys(run: &Run) -> Vec<String> {
+    if run.state.key_changes.is_some() {
+        return Vec::new();
+    }
     let mut keys =
         Vec::from_iter(run.state.has_unread_keys.then(|| "all of its many Redis keys".to_owned()));
     for step in run.steps.iter().filter(|step| step.has_effect()) {

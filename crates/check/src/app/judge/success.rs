@@ -232,6 +232,8 @@ fn is_lasting(run: &History, step: &Step, ignored: &Ignored) -> bool {
         && !run.is_rolled_back(step)
         && !step.statement.target.as_ref().is_some_and(|table| ignored.has_word(table))
         && !step.statement.call_name().is_some_and(|name| ignored.has(name))
+        && (step.statement.keys.is_empty()
+            || !step.statement.keys.iter().all(|key| ignored.has_key(key)))
 }
 
 /// Whether an operation changed more than a refused request may. That is a guess.
@@ -247,7 +249,11 @@ pub(crate) fn has_effect(run: &History, role: Role, ignored: &Ignored) -> bool {
         let is_enqueue = run.has_job() && !step.statement.commands.iter().all(is_upkeep);
         match step.written_keys().all(is_session) {
             true => step.statement.may_delete_key(),
-            false => is_enqueue || is_ok && !step.statement.is_redis_claim(),
+            false if is_enqueue => true,
+            false => match &run.state.key_changes {
+                Some(changes) => !changes.is_empty(),
+                None => is_ok && !step.statement.is_redis_claim(),
+            },
         }
     };
     let mut steps = run.steps_of(role).filter(|step| step.has_effect());

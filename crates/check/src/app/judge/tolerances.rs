@@ -7,8 +7,9 @@ use crate::app::{
         baseline::Baseline,
         comparison::{
             record::{Record, Source},
-            record_diff::{Cell, DiffKind},
+            record_diff::{Cell, DiffKind, RecordDiff},
         },
+        data_keys,
         differences::Difference,
         outcome::Run,
         references::Reference,
@@ -166,7 +167,7 @@ fn is_response_of_retry(comparison: &Comparison<'_>, difference: &Difference) ->
     let Experiment::Retry(fault) = comparison.experiment else { return false };
     match difference {
         Difference::Data(_) | Difference::Renaming | Difference::Invariant => false,
-        Difference::KeyValue(_) | Difference::MissingKey(_) => fault.is_none(),
+        Difference::KeyValue(..) | Difference::MissingKey(_) => fault.is_none(),
         _ => true,
     }
 }
@@ -280,6 +281,26 @@ fn is_conflict_reply(comparison: &Comparison<'_>, difference: &Difference) -> bo
     outcome.records.iter().any(reports_conflict)
 }
 
-fn is_cache_miss(comparison: &Comparison<'_>, difference: &Difference) -> bool {
-    matches!(difference, Difference::MissingKey(key) if !comparison.run.adds_to(key))
+fn is_cache_miss(
+    Comparison { run, baseline, .. }: &Comparison<'_>,
+    difference: &Difference,
+) -> bool {
+    match difference {
+        Difference::MissingKey(key) => !run.adds_to(key),
+        // With only Redis, a cache is a key with a TTL that an operation has deleted.
+        Difference::Data(
+            diff @ RecordDiff {
+                kind: DiffKind::Missing { count: 0, .. } | DiffKind::Deleted, ..
+            },
+        ) => {
+            let Some(key) = diff.redis_key().map(str::as_bytes) else { return false };
+            let uses = || run.steps.iter().filter(|step| step.statement.keys.contains(key));
+            let is_invalidated = uses().any(|step| step.statement.may_delete_key());
+            let is_added_to = uses().flat_map(Step::written_keys).any(|key| run.adds_to(&key));
+            is_invalidated
+                && !is_added_to
+                && baseline.serial.iter().any(|it| data_keys::has_ttl(it, key))
+        }
+        _ => false,
+    }
 }

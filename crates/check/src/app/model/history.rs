@@ -16,6 +16,7 @@ use crate::{
         exit::Exit,
         ids::{Position, Role, Slot},
         plan::{Fault, Pause, Plan, TracedStep},
+        redis_key::KeyChange,
         statement::{
             catalog::Catalog,
             dialect::Dialect,
@@ -72,6 +73,15 @@ pub(crate) struct FinalState {
     pub violation: Option<Violation>,
     /// The values of the Redis keys that are compared, and that exist.
     pub keys: Vec<(KeyId, Value)>,
+    /// Those of `keys` that have no TTL.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub persistent_keys: BTreeSet<KeyId>,
+    /// Replaces `keys` if Redis is the only store.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub key_changes: Option<Vec<KeyChange>>,
+    /// The keys that the idle workers use, if Redis is the only store.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub queue_keys: BTreeSet<Vec<u8>>,
     pub expired_keys: BTreeSet<Vec<u8>>,
     /// The ports of the applications and of their proxies.
     #[serde(default)]

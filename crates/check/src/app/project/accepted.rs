@@ -62,7 +62,7 @@ impl Fingerprint {
             self.verdict.includes(verdict) && differences.is_subset(&self.differences)
         };
         let has_harm = self.error == other.error && includes(other.verdict, &other.differences);
-        let has_former_harm = self.error.is_none()
+        let has_former_harm = (self.error.is_none() || self.error == other.error)
             && other
                 .former_harms
                 .iter()

@@ -10,10 +10,8 @@ use tokio::time::Duration;
 
 use crate::{
     app::{
-        model::{
-            coverage::Shard, replay_flag::Replay, statement::dialect::Dialect, verdict::Verdict,
-        },
-        project::{jobs::Jobs, stub_reply::StubReply},
+        model::{coverage::Shard, replay_flag::Replay, verdict::Verdict},
+        project::{database_kind::DatabaseKind, jobs::Jobs, stub_reply::StubReply},
     },
     engine::flags::between,
 };
@@ -116,8 +114,8 @@ pub struct CheckAppArgs {
     pub(crate) only: Vec<String>,
 
     /// The database to start. It must be installed
-    #[arg(long, value_name = "DATABASE", default_value = "postgres")]
-    pub(crate) db: Dialect,
+    #[arg(long, value_name = "DATABASE", default_value = "postgres", group = "source")]
+    pub(crate) db: DatabaseKind,
 
     /// Use this disposable server instead of starting one, such as postgres://user:password@host.
     /// Locklab creates a database with a random name on it, and drops it at the end
@@ -142,8 +140,8 @@ pub struct CheckAppArgs {
     #[arg(long)]
     pub(crate) no_hooks: bool,
 
-    /// Tables, columns or outside calls not to compare, separated by commas: an audit log, a view
-    /// counter, '*.updated_at' in every table, 'POST /metrics' or email
+    /// Tables, columns, Redis keys or outside calls not to compare, separated by commas: an audit
+    /// log, a view counter, '*.updated_at' in every table, 'stats:*', 'POST /metrics' or email
     #[arg(long, value_name = "TABLE[.COLUMN]", value_delimiter = ',')]
     pub(crate) ignore: Vec<String>,
 

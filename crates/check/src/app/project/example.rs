@@ -61,7 +61,10 @@ fn shop(framework: Framework, dialect: Dialect) -> Shop {
 #[must_use]
 pub fn write_example(args: &CheckAppArgs) -> Option<Result<String, String>> {
     let framework = args.example?;
-    let Shop { files, install, interpreter } = shop(framework, args.db);
+    if !args.db.is_sql() {
+        return Some(Err("the examples need an SQL database. Omit --db redis".to_owned()));
+    }
+    let Shop { files, install, interpreter } = shop(framework, args.db.dialect());
     let folder = format!("{framework}-shop");
     let [(name, source), _] = files;
     let project = format!(

@@ -1,9 +1,12 @@
-//! The tables, columns and outside calls that are not compared.
+//! The tables, columns, Redis keys and outside calls that are not compared.
 
 use std::{collections::BTreeSet, sync::Arc};
 
 use crate::{
-    app::model::table::{self, Table},
+    app::model::{
+        encoding,
+        table::{self, Table},
+    },
     engine::{
         inconclusive::{Fallible, inconclusive},
         text::list,
@@ -56,6 +59,16 @@ impl Ignored {
                 .any(|tables| tables.contains(&table::word(name)))
     }
 
+    /// Whether a Redis key is ignored. `*` in a name stands for any text.
+    pub(crate) fn has_key(&self, key: &[u8]) -> bool {
+        let key = encoding::text(key);
+        let matches = |name: &String| {
+            *name == key
+                || name.contains('*') && glob::Pattern::new(name).is_ok_and(|it| it.matches(&key))
+        };
+        self.names.iter().filter(|name| !name.starts_with("*.")).any(matches)
+    }
+
     pub(crate) fn has_column(&self, table: &str, column: &str) -> bool {
         self.has_member(table, column) || self.has_member("*", column)
     }
@@ -74,11 +87,15 @@ impl Ignored {
             || self.names.iter().any(|it| !it.starts_with("*.") && table::word(it) == word)
     }
 
-    /// Rejects a name that is no table, no column and no outside call.
+    /// Rejects a name that is no table, no column, no outside call and no pattern of Redis keys.
     pub(crate) fn check(&self, tables: &[Arc<Table>]) -> Fallible<()> {
         let find = |name: &str| tables.iter().find(|it| it.name.eq_ignore_ascii_case(name));
         let is_call = |name: &str| name.contains(" /") || name.split('.').next() == Some("email");
-        for name in self.names.iter().filter(|it| find(it).is_none() && !is_call(it)) {
+        let is_key = |name: &str| {
+            tables.is_empty() || name.contains(':') || name.ends_with('*') && !name.ends_with(".*")
+        };
+        for name in self.names.iter().filter(|it| find(it).is_none() && !is_call(it) && !is_key(it))
+        {
             if let Some(column) = name.strip_prefix("*.") {
                 let mut columns = tables.iter().flat_map(|table| &table.columns);
                 if columns.any(|it| it.name.eq_ignore_ascii_case(column)) {
@@ -92,7 +109,7 @@ impl Ignored {
             let Some((table, column)) = split else {
                 let known = list(tables.iter().map(|it| it.name.clone()).collect());
                 return inconclusive(format!(
-                    "--ignore {name} names no table. The tables are {known}"
+                    "--ignore {name} names no table. The tables are {known}. For a Redis key, pass '{name}*'"
                 ));
             };
             if !table.columns.iter().any(|it| it.name.eq_ignore_ascii_case(column)) {

@@ -19,7 +19,7 @@ use std::{
 use self::{backend::Backend, folder::Folder};
 use crate::app::{
     model::statement::dialect::Dialect,
-    project::{cli_flags::CheckAppArgs, toml_file::NAME},
+    project::{cli_flags::CheckAppArgs, database_kind::DatabaseKind, toml_file::NAME},
 };
 
 /// Node comes last, because other projects have a `package.json` for their front end.
@@ -69,11 +69,16 @@ fn write(args: &CheckAppArgs) -> Result<String, String> {
             && !other.setup.is_empty()
     });
     let home = library.unwrap_or(&backend).folder.clone();
-    let db =
-        if args.given.has("db") { args.db } else { choose_database(&home, &mut backend.remarks) };
-    spring::add_profile(&mut backend, db);
-    database::add_variables(&mut backend, db);
-    database::add_setup(&mut backend, db);
+    let db = if args.given.has("db") {
+        args.db
+    } else {
+        choose_database(&home, &mut backend.remarks).into()
+    };
+    if db.is_sql() {
+        spring::add_profile(&mut backend, db.dialect());
+        database::add_variables(&mut backend, db.dialect());
+        database::add_setup(&mut backend, db.dialect());
+    }
     let migrator = library.unwrap_or(&backend);
     let text = file_text(&backend, migrator, db);
     let file = OpenOptions::new().write(true).create_new(true).open(NAME);
@@ -97,7 +102,7 @@ fn choose_database(folder: &Folder, remarks: &mut Vec<String>) -> Dialect {
 }
 
 /// `migrator` is the backend that has the setup.
-fn file_text(backend: &Backend, migrator: &Backend, db: Dialect) -> String {
+fn file_text(backend: &Backend, migrator: &Backend, db: DatabaseKind) -> String {
     let key = |name: &str, owner: &Backend, command: Option<&String>, sample: &str| match command {
         Some(command) => format!("{name} = {}", string(&owner.command(command))),
         None => format!("# {name} = {}", string(&owner.command(sample))),

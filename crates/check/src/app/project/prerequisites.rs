@@ -31,7 +31,7 @@ const SYSTEMS: [(&str, &str, [&str; 3]); 5] = [
 
 /// If the database is not installed, a message that lists it with everything else that is missing.
 pub(crate) fn missing(project: &Project) -> Option<String> {
-    let (name, database) = match project.db {
+    let (name, database) = match project.db.dialect() {
         Dialect::Postgres if !postgres::is_installed() => ("PostgreSQL", Package::Postgres),
         Dialect::Mysql if !mysql::is_installed() => ("MySQL or MariaDB", Package::Mysql),
         _ => return None,

@@ -13,12 +13,12 @@ use crate::app::{
     model::{
         coverage::{Budget, Shard},
         replay_flag::Replay,
-        statement::dialect::Dialect,
         verdict::{Severity, Verdict},
     },
     project::{
         accepted::{self, AcceptedEntry, Fingerprint},
         cli_flags::CheckAppArgs,
+        database_kind::DatabaseKind,
         jobs::Jobs,
         operation::{Action, Operation},
         recorded_request::RecordedRequest,
@@ -55,12 +55,13 @@ impl RecordingSettings {
 /// The application, its operations, and the limits of the search.
 #[derive(Debug)]
 pub struct Project {
-    pub(crate) db: Dialect,
+    pub(crate) db: DatabaseKind,
     pub(crate) db_server: Option<ServerUrl>,
     pub(crate) secrets: Secrets,
     pub(crate) isolation: Isolation,
     pub(crate) allowed_ports: BTreeSet<u16>,
-    pub(crate) setup: OsString,
+    /// Only Redis needs none.
+    pub(crate) setup: Option<OsString>,
     pub(crate) setup_inputs: Vec<glob::Pattern>,
     pub(crate) serve: Option<OsString>,
     pub(crate) worker: Option<OsString>,
@@ -130,20 +131,31 @@ impl Project {
         if jobs > 1 && !files.is_empty() {
             return Err("jobs would share the folders of `files`. Pass --jobs 1".to_owned());
         }
-        let setup = command(&args.setup, file.setup).ok_or(format!(
-            "{NAME} has no `setup`. Add the command that creates your tables and seed data, above \
-             the first table"
-        ))?;
+
         let replies = file.stub_replies.into_iter().map(|it| it.0);
         let db_server = args.db_server.as_deref().filter(|it| !it.is_empty());
         let db_server = db_server.map(ServerUrl::parse).transpose()?;
         let named_db = args.given.has("db").then_some(args.db).or(file.db);
-        let server_db = db_server.as_ref().map(|it| it.dialect);
+        let server_db = db_server.as_ref().map(|it| it.dialect.into());
         if let Some((named, server)) = named_db.zip(server_db).filter(|(one, other)| one != other) {
             return Err(format!(
                 "--db-server is {server}, but `db` is {named}. Change one of them"
             ));
         }
+        let db = named_db.or(server_db).unwrap_or(args.db);
+        let setup = command(&args.setup, file.setup);
+        if setup.is_none() && db.is_sql() {
+            let remedy = "the command that creates your tables and seed data";
+            return Err(match has_file {
+                true => format!("{NAME} has no `setup`. Add {remedy}, above the first table"),
+                false => format!("--db {db} needs --setup, {remedy}"),
+            });
+        }
+        let invariants = [&file.invariants[..], &args.invariant].concat();
+        if !invariants.is_empty() && !db.is_sql() {
+            return Err("an invariant is an SQL query, but `db` is redis. Remove it".to_owned());
+        }
+
         let isolation = match file.isolate {
             _ if args.no_isolate => Isolation::Off,
             _ if args.isolate => Isolation::Required,
@@ -157,7 +169,7 @@ impl Project {
             secrets.add_login(&url.user, &url.password);
         }
         Ok(Self {
-            db: named_db.or(server_db).unwrap_or(args.db),
+            db,
             db_server,
             secrets,
             isolation,
@@ -169,7 +181,7 @@ impl Project {
             operations: if recording.is_some() { OnceLock::new() } else { operations.into() },
             files,
             ignore: [&file.ignore[..], &args.ignore].concat(),
-            invariants: [&file.invariants[..], &args.invariant].concat(),
+            invariants,
             stub_replies: args.stub_reply.iter().cloned().chain(replies).collect(),
             is_strict: args.strict || file.strict,
             has_hooks: !args.no_hooks,
@@ -231,7 +243,7 @@ fn sources(args: &CheckAppArgs, secrets: &Secrets) -> Result<Sources, String> {
     let has_file = read.is_some();
     let (file, mut operations) = read.unwrap_or_default();
     if args.record || operations.is_empty() && file.record.is_some() {
-        if !has_file && args.setup.is_none() {
+        if !has_file && args.setup.is_none() && args.db.is_sql() {
             return Err(format!(
                 "there is no {NAME} in this folder. Run `locklab check-app --init` to write it, or pass --setup 'CMD' and --serve 'CMD'"
             ));

@@ -19,8 +19,9 @@ use toml::{
 };
 
 use crate::app::{
-    model::{statement::dialect::Dialect, verdict::Verdict},
+    model::verdict::Verdict,
     project::{
+        database_kind::DatabaseKind,
         jobs::Jobs,
         operation::{Action, Operation, SuccessRule},
         request_body,
@@ -35,7 +36,7 @@ pub(super) const NAME: &str = "locklab.toml";
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct ProjectFile {
-    pub db: Option<Dialect>,
+    pub db: Option<DatabaseKind>,
     pub setup: Option<String>,
     pub setup_inputs: Vec<Parsed<glob::Pattern>>,
     pub serve: Option<String>,
@@ -331,7 +332,10 @@ mod tests {
                 "db = 'postgres'\nsetup_inputs = []",
                 "line 2: unknown key `setup_inputs`, expected one of `db`, `setup`, `setup-inputs`",
             ),
-            ("db = 'sqlite'", "line 1: unknown variant `sqlite`, expected `postgres` or `mysql`"),
+            (
+                "db = 'sqlite'",
+                "line 1: unknown variant `sqlite`, expected one of `postgres`, `mysql`, `redis`",
+            ),
             ("\njobs = 0", "line 2: expected a number from 1 to 32"),
             ("setup = ./seed.sh", "line 1: "),
             ("stub-replies = ['GET /a']", "line 1: no reply. Expected METHOD PATH"),

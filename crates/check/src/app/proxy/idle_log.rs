@@ -1,6 +1,6 @@
 //! What the user's processes send while no operation runs: polls, heartbeats, and late work.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tokio::time::{Duration, Instant};
 
@@ -49,6 +49,22 @@ impl IdleStatement {
 pub(crate) struct IdleLog(pub BTreeMap<Label, IdleStatement>);
 
 impl IdleLog {
+    /// The Redis keys of the statements with these labels.
+    pub(crate) fn keys(&self, labels: &BTreeSet<Label>) -> BTreeSet<Vec<u8>> {
+        labels
+            .iter()
+            .filter_map(|label| self.0.get(label))
+            .flat_map(|idle| idle.statement.keys.clone())
+            .collect()
+    }
+
+    /// Likewise, for the statements that have changed something.
+    pub(crate) fn written_keys(&self, labels: &BTreeSet<Label>) -> BTreeSet<Vec<u8>> {
+        let writes =
+            |label: &Label| self.0.get(label).is_some_and(IdleStatement::has_changed_something);
+        self.keys(&labels.iter().copied().filter(writes).collect())
+    }
+
     /// Returns false if the log is full.
     pub(crate) fn record(&mut self, slot: Slot, statement: &Statement) -> bool {
         if self.0.len() >= STATEMENTS_MAX && !self.0.contains_key(&statement.label()) {

@@ -277,16 +277,13 @@ impl Recorder<'_, '_> {
                 (Vec::new(), Some(problem))
             }
         };
-        let mut observed = Observed::new(
-            request,
-            History::of_recording(steps, exchanges, changes),
-            self.ignored,
-            relayed.responded_at,
-        );
+        let mut run = History::of_recording(steps, exchanges, changes);
+        let key_problem = self.read_key_changes(&mut run).await.err().map(|error| error.0);
+        let mut observed = Observed::new(request, run, self.ignored, relayed.responded_at);
         observed.note_later_work(has_job, has_ended);
         // MySQL reports no changed row for `TRUNCATE` or a migration.
         observed.writes |= restore_problem.is_some() && !is_safe;
-        observed.problem = violation.or(restore_problem).or_else(|| {
+        observed.problem = violation.or(restore_problem).or(key_problem).or_else(|| {
             let no_response = (observed.request.status == 0).then_some("it got no response");
             yield_reason.or(no_response).or(body_problem).map(str::to_owned)
         });
@@ -341,6 +338,15 @@ impl Recorder<'_, '_> {
         }
         context.notify(&format!("While recording, {text}"));
         self.selection.server_error.get_or_insert(text);
+    }
+
+    async fn read_key_changes(&mut self, run: &mut History) -> Fallible<()> {
+        let is_needed =
+            !self.testbed.context.project.db.is_sql() && run.steps.iter().any(Step::has_effect);
+        if let Some(redis) = self.testbed.redis.as_mut().filter(|_| is_needed) {
+            run.state.key_changes = Some(redis.changes(self.ignored).await?);
+        }
+        Ok(())
     }
 
     /// The rows that a request has changed, or else why it is not checked.

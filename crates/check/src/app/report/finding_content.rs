@@ -43,7 +43,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
     let finding = &masking::finding(finding, operations.project);
     let Finding { harm, run, diagnosis, follow_up: FollowUp { sources, .. }, .. } = finding;
     let differences = finding_title::differences(finding);
-    let transcript = Transcript::new(finding, operations.project.db);
+    let transcript = Transcript::new(finding, operations.project.db.dialect());
     let explanation = diagnosis.explanation.as_ref();
     // No --ignore hides that other operations succeed than in any serial run.
     let can_ignore = harm.verdict != Verdict::LostEvent
@@ -123,7 +123,7 @@ pub(super) fn is_notable(finding: &Finding) -> bool {
 }
 
 fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<'_>) -> Fix {
-    let advice = advice_text::of(&explanation.advice, operations.project.db);
+    let advice = advice_text::of(&explanation.advice, operations.project.db.dialect());
     let FixResult::Tried(candidate, trial) = &finding.follow_up.fix else {
         let is_abandoned = finding.follow_up.fix == FixResult::Abandoned;
         let note =

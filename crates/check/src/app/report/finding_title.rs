@@ -9,6 +9,7 @@ use crate::{
         diagnosis::other_order::OtherOrder,
         judge::{
             comparison::{
+                key_records,
                 record::{CALL_ORDER, Source},
                 record_diff::{Cell, DiffKind, RecordDiff},
             },
@@ -69,6 +70,7 @@ fn nearest_order(finding: &Finding) -> String {
 /// `contrast` precedes the serial value, and `order` follows it.
 fn describe(difference: &RecordDiff, contrast: &str, order: &str) -> String {
     let name = shorten(&difference.name, 60);
+    let noun = noun(difference);
     let values = difference.row.iter().filter(|(_, it)| !it.is_empty()).take(COLUMNS_MAX);
     let row = values
         .map(|(column, it)| format!("{column}={}", abbreviate(it, 20)))
@@ -78,9 +80,9 @@ fn describe(difference: &RecordDiff, contrast: &str, order: &str) -> String {
         DiffKind::Extra { count, serial_count } | DiffKind::Missing { count, serial_count } => {
             format!("{}; {contrast}, {serial_count}{order}", amount(difference, *count))
         }
-        DiffKind::Deleted => format!("{name} lost its row ({row}); {contrast}, it stays{order}"),
+        DiffKind::Deleted => format!("{name} lost its {noun} ({row}); {contrast}, it stays{order}"),
         DiffKind::Kept => {
-            format!("{name} still has its row ({row}); {contrast}, it is gone{order}")
+            format!("{name} still has its {noun} ({row}); {contrast}, it is gone{order}")
         }
         DiffKind::Changed { cells }
             if difference.source == Source::Call
@@ -119,7 +121,17 @@ fn place(difference: &RecordDiff, Cell { column, path, .. }: &Cell, row: &str) -
         Source::Reply => {
             format!("{}{path} in {name}'s reply", if path.is_empty() { column } else { "" })
         }
-        Source::Redis => format!("the Redis key {name}"),
+        Source::Redis => {
+            let key = shorten(difference.redis_key().unwrap_or_default(), 60);
+            let field = difference
+                .column(key_records::FIELD)
+                .map(|it| abbreviate(it, 20))
+                .unwrap_or_default();
+            match field + path {
+                part if part.is_empty() => format!("the Redis key {key}"),
+                part => format!("{part} in the Redis key {key}"),
+            }
+        }
         Source::Call | Source::Email => format!("{column}{path} of {name}"),
     }
 }
@@ -131,8 +143,8 @@ fn describe_briefly(difference: &RecordDiff) -> String {
         DiffKind::Extra { count, serial_count } | DiffKind::Missing { count, serial_count } => {
             format!("{}, not {serial_count}", amount(difference, *count))
         }
-        DiffKind::Deleted => format!("{name} lost a row"),
-        DiffKind::Kept => format!("{name} keeps a row that should be gone"),
+        DiffKind::Deleted => format!("{name} lost a {}", noun(difference)),
+        DiffKind::Kept => format!("{name} keeps a {} that should be gone", noun(difference)),
         DiffKind::Changed { cells } => {
             let Some(cell) = cells.iter().find(|cell| cell.column != CALL_ORDER) else {
                 return format!("the wrong call of {name} arrived last");
@@ -148,12 +160,17 @@ fn describe_briefly(difference: &RecordDiff) -> String {
     }
 }
 
+fn noun(difference: &RecordDiff) -> &'static str {
+    if difference.source == Source::Redis { "value" } else { "row" }
+}
+
 fn amount(difference: &RecordDiff, count: usize) -> String {
     let name = shorten(&difference.name, 60);
     let counted = |one, many| counted(count as u64, one, many);
     match difference.source {
         Source::Call => format!("{name} was called {}", counted("time", "times")),
         Source::Email => format!("{} sent", counted("email was", "emails were")),
+        Source::Redis => format!("Redis has {} in {name}", counted("new entry", "new entries")),
         _ => format!("{name} has {}", counted("new row", "new rows")),
     }
 }

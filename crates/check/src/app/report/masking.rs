@@ -15,6 +15,7 @@ use crate::{
         },
         model::{
             history::History,
+            redis_key,
             statement::{reply::Reply, sql_tokenizer::map_quoted},
             step::Step,
         },
@@ -76,7 +77,7 @@ fn mask_step(Step { statement, preamble, reply, .. }: &mut Step, project: &Proje
     let secrets = &project.secrets;
     let mask_value = |value: &str| secrets.mask_value(value);
     let mut texts = Vec::from_iter(preamble);
-    if !statement.map_displayed_values(project.db, mask_value) {
+    if !statement.map_displayed_values(project.db.dialect(), mask_value) {
         let mask = if statement.commands.is_empty() { Secrets::mask_output } else { mask_redis };
         for text in [&mut statement.text, &mut statement.compact_text, &mut statement.full_text] {
             *text = mask(secrets, text);
@@ -115,6 +116,9 @@ fn mask_redis(secrets: &Secrets, text: &str) -> String {
 fn mask_difference(difference: &mut RecordDiff, run: &Run, secrets: &Secrets) {
     let RecordDiff { source, name, row, kind, .. } = difference;
     for (column, value) in row {
+        if *source == Source::Redis {
+            *value = secrets.mask_output(value);
+        }
         *value = secrets.mask_value(value);
         if value.len() > DECODED_MAX && is_stored_encoded(run, name, column) {
             *value = format!("<{} decoded bytes>", value.len());
@@ -139,8 +143,10 @@ fn mask_difference(difference: &mut RecordDiff, run: &Run, secrets: &Secrets) {
 
 /// `name` is that of a table, or a Redis key.
 fn is_stored_encoded(run: &Run, name: &str, column: &str) -> bool {
-    let writes =
-        run.steps.iter().filter(|step| step.written_keys().any(|(_, key)| key == name.as_bytes()));
+    let writes = run.steps.iter().filter(|step| {
+        step.written_keys()
+            .any(|(_, key)| key == name.as_bytes() || redis_key::pattern(&key) == name)
+    });
     let mut arguments = writes.flat_map(|step| &step.statement.clauses.values);
     let changes = run.state.changes.iter().filter(|change| change.table.name == name);
     let mut cells = changes.flat_map(|change| change.table.columns.iter().zip(&change.row));

@@ -18,8 +18,7 @@ use crate::{
 };
 
 const NOT_COMPARED: &str = "files, memory, the order of generated ids and of times, headers, calls \
-    that bypass STUB_URL, TTLs, and Redis keys that are only appended to, incremented or changed by \
-    scripts";
+    that bypass STUB_URL, TTLs";
 
 pub(super) fn commands(project: &Project) -> Vec<Fact> {
     let fact = |name, text: String| Fact {
@@ -33,7 +32,7 @@ pub(super) fn commands(project: &Project) -> Vec<Fact> {
         None => fact("Command", it.action.display()),
     });
     let scripts = [
-        ("Setup", Some(&project.setup)),
+        ("Setup", project.setup.as_ref()),
         ("Application", project.serve.as_ref()),
         ("Worker", project.worker.as_ref()),
     ];
@@ -184,7 +183,12 @@ pub(super) fn facts(check: &CheckResult<'_>, is_pass: bool) -> Vec<Fact> {
     add(REFUSED, true, testbed.refusals.clone());
     let isolation = if testbed.is_isolated { "on" } else { "off (see --isolate)" };
     add("Isolation", false, Some(isolation.to_owned()));
-    add("Not compared", true, Some(NOT_COMPARED.to_owned()));
+    let in_redis = match (project.db.is_sql(), &project.worker) {
+        (true, _) => "and Redis keys that are only appended to, incremented or changed by scripts",
+        (false, Some(_)) => "the order within a list or a stream, and the keys of the queue",
+        (false, None) => "and the order within a list or a stream",
+    };
+    add("Not compared", true, Some(format!("{NOT_COMPARED}, {in_redis}")));
     let mut unchecked = vec!["a third operation", "a third pause"];
     unchecked.extend(
         (!project.operations().iter().all(|it| it.is_idempotent))
@@ -237,7 +241,8 @@ pub(super) fn lacks_refusal(check: &CheckResult<'_>) -> bool {
     let succeeds = |pair: &PairResult<'_>| {
         pair.baseline.starting_with(Role::A).outcome.succeeded.contains(&Role::B)
     };
-    check.project.invariants.is_empty()
+    check.project.db.is_sql()
+        && check.project.invariants.is_empty()
         && check.pairs.len() == 1
         && check.pairs.iter().all(succeeds)
 }

@@ -471,8 +471,12 @@ impl<'a, 'b> Actors<'a, 'b> {
 
     /// Stops at the very first operation if it may be using the user's real database.
     async fn require_traffic(&mut self, slot: Slot) -> Fallible<()> {
-        let is_evidence =
-            |it: &Step| self.operations.has_workers || it.statement.kind < Kind::Redis;
+        let has_sql = self.operations.project.db.is_sql();
+        let is_evidence = |it: &Step| match it.statement.kind {
+            _ if self.operations.has_workers => true,
+            Kind::Redis => !has_sql,
+            kind => kind < Kind::Redis,
+        };
         if !self.timing.occurrences.is_empty()
             || self.traffic.borrow().steps.iter().any(|it| !it.is_poll && is_evidence(it))
         {
@@ -481,18 +485,26 @@ impl<'a, 'b> Actors<'a, 'b> {
         let has_succeeded = self.states[slot].execution.as_ref().and_then(Execution::has_succeeded);
         let outcome = if has_succeeded == Some(true) { "" } else { "failed, and " };
         let response = self.traffic.borrow().exchanges.last().map(Exchange::describe);
+        let (what, variable) = if has_sql {
+            ("SQL statement", "DATABASE_URL")
+        } else {
+            ("Redis command", "REDIS_URL")
+        };
+        let has_used_redis =
+            self.traffic.borrow().steps.iter().any(|it| it.statement.kind == Kind::Redis);
+        let hint = if has_used_redis { ". If its data is in Redis, pass --db redis" } else { "" };
         let reason = match response {
             Some(response) => format!(
-                "the application sent no SQL statement to the test database: {response}. Check the \
+                "the application sent no {what} to the test database: {response}. Check the \
  request's login, its CSRF token and its fields. If the application used another \
- database, it may have changed that one: make it use DATABASE_URL. If it only enqueues \
- a job, pass --worker"
+ database, it may have changed that one: make it use {variable}. If it only enqueues \
+ a job, pass --worker{hint}"
             ),
             None => format!(
-                "the command {outcome}sent no SQL statement to the test database. If it used \
- another database, it may have changed that one. Make it use DATABASE_URL, or with \
+                "the command {outcome}sent no {what} to the test database. If it used \
+ another database, it may have changed that one. Make it use {variable}, or with \
  --serve, send its request to $APP_URL, in single quotes. If it only enqueues a job, \
- pass --worker"
+ pass --worker{hint}"
             ),
         };
         Err(self.testbed.explain(&reason, slot, self.command(slot)).await)

@@ -16,6 +16,7 @@ use crate::{
             history::{self, Ending, FinalState, History, Violation},
             ids::{Role, Slot},
             plan::{FaultKind, Plan, TracedStep},
+            redis_key::KeyChange,
             statement::parsed::{PLAIN_SETS, is_redis_read, is_redis_update},
             table,
         },
@@ -337,12 +338,28 @@ impl<'a> Runner<'a> {
         if run.plan.order.contains(&Role::Worker) {
             state.delay_queues = redis.delay_queues().await?;
         }
-        let own = cache_keys(run);
+        if !self.testbed.context.project.db.is_sql() {
+            let mut changes = redis.changes(&self.ignored).await?;
+            let traffic = self.testbed.gate().borrow();
+            let heartbeats = traffic.application_idle.written_keys(&traffic.background);
+            changes.retain(|KeyChange { key: (_, key), new, .. }| {
+                let has_expired = new.is_none() && state.expired_keys.contains(key);
+                !has_expired && !heartbeats.contains(key)
+            });
+            state.key_changes = Some(changes);
+            state.queue_keys = traffic.worker_idle.keys(&traffic.polls.labels);
+            return Ok(state);
+        }
+
+        let mut own = cache_keys(run);
+        own.retain(|(_, key)| !self.ignored.has_key(key));
         state.has_unread_keys = own.len() > KEYS_MAX;
         let known = &mut self.calibration.keys;
         known.extend(own.iter().take(REMEMBERED_KEYS_MAX.saturating_sub(known.len())).cloned());
         for key in own.iter().take(KEYS_MAX).chain(&*known).collect::<BTreeSet<_>>() {
-            state.keys.extend(redis.read(key).await?.map(|value| (key.clone(), value)));
+            let Some(value) = redis.read(key).await? else { continue };
+            state.keys.push((key.clone(), value));
+            state.persistent_keys.extend(redis.ttl(key).await?.is_none().then(|| key.clone()));
         }
         Ok(state)
     }

@@ -70,7 +70,7 @@ impl FixTrial<'_, '_> {
                 gate.set_rewrite(Some(Rewrite::ForUpdate(*label)));
                 let trial = self.search(Some(*label)).await;
                 gate.set_rewrite(None);
-                if self.runner.project().db == Dialect::Mysql {
+                if self.runner.project().db.dialect() == Dialect::Mysql {
                     self.forget_rewrite(*label).await?;
                 }
                 trial

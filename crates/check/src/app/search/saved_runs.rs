@@ -109,7 +109,7 @@ impl SavedResult {
         };
         let ignored = Ignored::new(&project.ignore, self.testbed.heartbeats.clone());
         for request in &mut self.requests {
-            request.run.parse_again(project.db, &self.catalog);
+            request.run.parse_again(project.db.dialect(), &self.catalog);
         }
         let selection = saved_requests::select(mem::take(&mut self.requests), settings, &ignored)
             .map_err(serde_json::Error::custom)?;
@@ -148,7 +148,7 @@ impl SavedResult {
                 .evidence
                 .runs_mut()
                 .into_iter()
-                .for_each(|run| run.history.parse_again(project.db, &catalog));
+                .for_each(|run| run.history.parse_again(project.db.dialect(), &catalog));
             let serial = mem::take(&mut saved.evidence.serial);
             let baseline = Baseline::new(
                 operations(saved.operations),

@@ -258,7 +258,7 @@ fn explain_empty(selection: &Selection, settings: &RecordingSettings) -> String 
         Some(LeftOut { request, reason, .. }) => format!("no request can be checked. {request} was left out: {reason}"),
         None if summary.filtered > 0 => format!("no recorded request matches --only. The routes that changed something are {}", list(selection.routes())),
         None if selection.server_error.is_some() => format!("no recorded request changed anything, and {}", selection.server_error.as_deref().unwrap_or_default().trim_end_matches('.')),
-        None if summary.requests > 0 => format!("none of the {requests} changed anything, so there is nothing to check. Log in and submit a form. If a request did write, check that the application uses DATABASE_URL"),
+        None if summary.requests > 0 => format!("none of the {requests} changed anything, so there is nothing to check. Log in and submit a form. If a request did write, check that the application uses DATABASE_URL and REDIS_URL"),
         None if settings.client.is_some() => "no request was recorded. Make the client send its requests to $APP_URL. If it has a port built in, pass that with --record-port".to_owned(),
         None => "no request was recorded. Open the printed address before you press Enter. Without a terminal, put a client's command after --".to_owned(),
     };

@@ -92,10 +92,10 @@ impl Commands<'_> {
         self.spawn(&["/bin/sh".into(), "-c".into(), script.to_owned()], identity)
     }
 
-    /// Runs the setup to its end. Nothing else may run unless it has used the test database.
+    /// Runs the setup to its end. Nothing else may run unless it has used the SQL server, if any.
     pub(crate) async fn run_setup(&self, at: Addresses, context: &Context<'_>) -> Fallible<()> {
-        let setup =
-            self.spawn_shell(&self.project.setup, &Identity { at, buyer: 1, token: None })?;
+        let Some(script) = &self.project.setup else { return Ok(()) };
+        let setup = self.spawn_shell(script, &Identity { at, buyer: 1, token: None })?;
         let limit = waits::SETUP.max(self.project.patience);
         let show_latest_line = || {
             let output = self
@@ -114,7 +114,7 @@ impl Commands<'_> {
             with_ticks(self.await_exit(&setup, limit), show_latest_line),
         )
         .await;
-        let has_logged_in = self.gate.borrow().logins > 0;
+        let has_logged_in = self.gate.borrow().logins > 0 || !self.project.db.is_sql();
         let mut reason = match setup.status().filter(|_| has_exited) {
             Some(status) if status.success() && has_logged_in => {
                 return context.files.borrow().check_outputs([setup.output()]);
@@ -122,7 +122,8 @@ impl Commands<'_> {
             Some(status) if status.success() => "the setup command never connected to the test \
                 database, so Locklab ran nothing else. If it connected to another database, it may \
                 have changed that one. Make it use DATABASE_URL, or DB_HOST and DB_PORT. To start \
-                from an empty database, let it only connect"
+                from an empty database, let it only connect. If your application has only Redis, \
+                pass --db redis"
                 .to_owned(),
             Some(status) => format!("the setup command failed ({status})"),
             None => format!(

@@ -1,6 +1,8 @@
 //! Locklab's own connection to the embedded Redis: restores and reads its keys, and sees what
 //! waits or expires.
 
+mod values;
+
 use std::{
     collections::{BTreeMap, BTreeSet},
     mem,
@@ -14,12 +16,11 @@ use redis::{
     aio::{MultiplexedConnection, PubSubStream},
     cmd,
 };
-use serde_json::{Value, json};
 use tokio::time::{self, Duration, Instant};
 
 use crate::{
     app::{
-        model::{clock, encoding, word_lists},
+        model::{clock, word_lists},
         testbed::{
             redis_dump::{DumpedValue, RedisDump},
             redis_events::KeyEvents,
@@ -101,29 +102,38 @@ impl RedisSeed {
         if mem::replace(&mut self.counts, counts) == counts {
             return Ok(self.seed.clone());
         }
-        let keys = match self.changed_keys(DumpedValue::may_be_stream).await? {
-            Some(keys) => keys,
-            None => self.all_keys().await?,
-        };
+        let keys = Vec::from_iter(self.candidate_keys().await?);
         self.stray_keys = Some(BTreeSet::new());
-        let keys = Vec::from_iter(keys);
-        for keys in keys.chunk_by(|one, other| one.0 == other.0).flat_map(|keys| keys.chunks(BATCH))
-        {
-            let mut read = redis::pipe();
-            read.cmd("SELECT").arg(keys[0].0).ignore();
-            for (_, key) in keys {
-                read.cmd("PTTL").arg(key).cmd("DUMP").arg(key);
-            }
-            let values: Vec<(i64, Option<Vec<u8>>)> =
-                read.query_async(&mut self.connection).await?;
-            for (key, (ttl, bytes)) in keys.iter().zip(values) {
-                self.seed.set(key, bytes.map(|bytes| DumpedValue { ttl: ttl.max(0), bytes }));
+        for keys in batches(&keys) {
+            for (key, value) in keys.iter().zip(self.dump_batch(keys).await?) {
+                self.seed.set(key, value);
             }
             if self.seed.size() > SEED_MAX {
                 return inconclusive("Redis holds more than 256 MiB. Store less");
             }
         }
         Ok(self.seed.clone())
+    }
+
+    /// The keys must be in one database.
+    async fn dump_batch(&mut self, keys: &[KeyId]) -> Fallible<Vec<Option<DumpedValue>>> {
+        let mut read = redis::pipe();
+        read.cmd("SELECT").arg(keys[0].0).ignore();
+        for (_, key) in keys {
+            read.cmd("PTTL").arg(key).cmd("DUMP").arg(key);
+        }
+        let values: Vec<(i64, Option<Vec<u8>>)> = read.query_async(&mut self.connection).await?;
+        let dumped =
+            |(ttl, bytes): (i64, Option<_>)| Some(DumpedValue { ttl: ttl.max(0), bytes: bytes? });
+        Ok(values.into_iter().map(dumped).collect())
+    }
+
+    /// The keys that may differ from the seed.
+    async fn candidate_keys(&mut self) -> Fallible<BTreeSet<KeyId>> {
+        match self.changed_keys(DumpedValue::may_be_stream).await? {
+            Some(keys) => Ok(keys),
+            None => self.all_keys().await,
+        }
     }
 
     /// Those of the server and of the seed. If they are many, their changes are tracked from now on.
@@ -264,34 +274,6 @@ impl RedisSeed {
         Ok(keys)
     }
 
-    /// `None` if the key does not exist, or is of a type that is not compared.
-    pub(crate) async fn read(&mut self, (database, key): &KeyId) -> Fallible<Option<Value>> {
-        self.select(*database).await?;
-        let kind: String = cmd("TYPE").arg(key).query_async(&mut self.connection).await?;
-
-        let (name, arguments): (_, &[&str]) = match kind.as_str() {
-            "string" => ("MGET", &[]),
-            "hash" => ("HGETALL", &[]),
-            "set" => ("SMEMBERS", &[]),
-            "list" => ("LRANGE", &["0", "-1"]),
-            "zset" => ("ZRANGE", &["0", "-1", "WITHSCORES"]),
-            _ => return Ok(None),
-        };
-        let elements: Vec<Option<Vec<u8>>> =
-            cmd(name).arg(key).arg(arguments).query_async(&mut self.connection).await?;
-        let texts = elements.iter().flatten().map(|it| encoding::text(it));
-        let mut texts: Vec<String> = texts.collect();
-        Ok(match kind.as_str() {
-            "string" => texts.pop().map(Value::String),
-            "hash" | "zset" => {
-                let pairs = texts.as_chunks().0.iter().map(|[name, value]| (name, value));
-                Some(json!(pairs.collect::<BTreeMap<_, _>>()))
-            }
-            "set" => Some(json!(BTreeSet::from_iter(texts))),
-            _ => Some(json!(texts)),
-        })
-    }
-
     /// The keys in which more jobs wait for their time than in the seed.
     pub(crate) async fn delay_queues(&mut self) -> Fallible<BTreeSet<String>> {
         let counts = self.count_delayed_jobs().await?.into_iter();
@@ -382,6 +364,10 @@ impl RedisSeed {
             clients.lines().filter(|it| it.contains(&address)).flat_map(|it| it.split(' '));
         Ok(fields.any(|field| field.strip_prefix("flags=").is_some_and(|it| it.contains('b'))))
     }
+}
+
+fn batches(keys: &[KeyId]) -> impl Iterator<Item = &[KeyId]> {
+    keys.chunk_by(|one, other| one.0 == other.0).flat_map(|keys| keys.chunks(BATCH))
 }
 
 #[cfg(test)]

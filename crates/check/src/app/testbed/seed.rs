@@ -95,17 +95,20 @@ impl SeedCache {
     pub(crate) fn of(project: &Project) -> Fallible<Option<Self>> {
         let cache = environment::cache_folder().filter(|_| {
             !project.setup_inputs.is_empty()
+                && project.db.is_sql()
                 && project.db_server.is_none()
                 && project.files.is_empty()
                 && project.recording.as_ref().is_none_or(|recording| recording.port.is_some())
         });
-        let Some((cache, version)) = cache.zip(server::installed_version(project.db)) else {
+        let Some((cache, version)) = cache.zip(server::installed_version(project.db.dialect()))
+        else {
             return Ok(None);
         };
         let mut key = Sha256::new();
-        let databases = Vec::from_iter(Environment::new(project.db).other_databases()).join(" ");
+        let databases =
+            Vec::from_iter(Environment::new(project.db.dialect()).other_databases()).join(" ");
         let texts = [env!("CARGO_PKG_VERSION"), &version, &databases].map(OsStr::new);
-        for text in texts.into_iter().chain([project.setup.as_os_str()]) {
+        for text in texts.into_iter().chain(project.setup.as_deref()) {
             key.update(Sha256::digest(text.as_encoded_bytes()));
         }
         project

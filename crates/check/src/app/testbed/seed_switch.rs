@@ -109,7 +109,8 @@ impl Testbed<'_> {
         let can_scan =
             contents.is_some_and(|contents| contents.iter().all(|rows| rows.size() <= READ_MAX));
         // PostgreSQL's triggers miss no row while the schema is intact.
-        let must_scan = bypass == Bypass::Certain && self.context.project.db == Dialect::Mysql;
+        let must_scan =
+            bypass == Bypass::Certain && self.context.project.db.dialect() == Dialect::Mysql;
         if self.was_migrated().await? {
             try_join_all(self.stores.iter_mut().map(Store::restart_log)).await?;
             self.describe().await?;

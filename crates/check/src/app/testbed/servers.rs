@@ -25,7 +25,7 @@ use crate::{
             step::{SessionId, Step, StepIndex},
             table::Change,
         },
-        project::prerequisites,
+        project::prerequisites::{self, Package},
         proxy::{self, Protocol, RedisServer, direct_access::Bypass, gate::Gate},
         testbed::{
             app_startup,
@@ -57,7 +57,7 @@ use crate::{
 pub(crate) struct Testbed<'a> {
     pub context: &'a Context<'a>,
     pub commands: Commands<'a>,
-    /// The main database comes first.
+    /// The SQL databases, the main one first.
     pub stores: Vec<Store>,
     /// `None` if Redis is not installed.
     pub redis: Option<RedisSeed>,
@@ -114,21 +114,25 @@ impl<'a> Testbed<'a> {
 
     async fn start_servers(context: &'a Context<'a>, seed: Option<Rc<Seed>>) -> Fallible<Self> {
         let project = context.project;
-        let mut environment = Environment::new(project.db);
+        let mut environment = Environment::new(project.db.dialect());
         environment.public_address = context.public_address;
         let start_database = async {
             let server = match &seed {
-                _ if context.external.is_some() => return Ok(None),
-                Some(seed) => Server::start_from(project.db, &seed.database())
+                _ if context.external.is_some() || !project.db.is_sql() => return Ok(None),
+                Some(seed) => Server::start_from(project.db.dialect(), &seed.database())
                     .await
                     .map_err(|it| seed.explain(it)),
-                None => Server::start(project.db, &environment.other_databases()).await,
+                None => Server::start(project.db.dialect(), &environment.other_databases()).await,
             };
             server.map(Some).map_err(|it| prerequisites::missing(project).map_or(it, Inconclusive))
         };
         let start_redis = async {
             match locklab_embedded::redis::start().await {
-                Err(EmbeddedError::NotInstalled(_)) => Ok(None),
+                Err(EmbeddedError::NotInstalled(_)) if project.db.is_sql() => Ok(None),
+                Err(EmbeddedError::NotInstalled(_)) => inconclusive(format!(
+                    "Redis is not installed. {}",
+                    prerequisites::hint(&[Package::Redis])
+                )),
                 started => Ok(Some(started?)),
             }
         };
@@ -137,7 +141,7 @@ impl<'a> Testbed<'a> {
         let version = |version: Option<&str>| version.unwrap_or("unknown").to_owned();
         let external = context.external.as_ref().map(|it| it.version.as_str());
         let database = external.or_else(|| server.as_ref()?.process.version());
-        let mut versions = vec![version(database)];
+        let mut versions = Vec::from_iter(project.db.is_sql().then(|| version(database)));
         let mut redis = None;
         if let Some(server) = &redis_server {
             server.password().clone_into(&mut environment.redis_password);
@@ -244,7 +248,7 @@ impl<'a> Testbed<'a> {
         let mut start =
             async |protocol| proxy::start(&mut self.proxies, protocol, gate, slot).await;
         Ok(Addresses {
-            database: start(Protocol::Sql(project.db)).await?,
+            database: start(Protocol::Sql(project.db.dialect())).await?,
             redis: start(Protocol::Redis(redis)).await?,
             stub: start(Protocol::Stub(Arc::clone(&project.stub_replies))).await?,
             smtp: start(Protocol::Smtp).await?,
@@ -272,7 +276,7 @@ impl<'a> Testbed<'a> {
             return self.run_setup().await;
         };
         self.stores.clear();
-        let dialect = self.commands.project.db;
+        let dialect = self.commands.project.db.dialect();
         let had_templates = self.templates.is_some();
         if let Some(templates) = &mut self.templates
             && templates.restore().await.unwrap_or(false)
@@ -295,9 +299,12 @@ impl<'a> Testbed<'a> {
 
     /// Starts the user's processes, and makes what the servers then contain the seed.
     async fn open(&mut self) -> Fallible<()> {
-        let Some(address) = self.gate().borrow().database else { return Ok(()) };
-        let login = &self.commands.environment.login;
-        self.stores = Store::open_all(login, address, self.commands.project.db).await?;
+        let address = self.gate().borrow().database;
+        if let Some(address) = address {
+            let login = &self.commands.environment.login;
+            self.stores =
+                Store::open_all(login, address, self.commands.project.db.dialect()).await?;
+        }
         if self.commands.project.worker.is_some() {
             self.describe().await?;
         }
@@ -306,10 +313,8 @@ impl<'a> Testbed<'a> {
         self.describe().await?;
         // The client of a recording may migrate too.
         let project = self.commands.project;
-        if self.has_undo_log
-            && project.recording.is_none()
-            && self.stores.iter().all(|store| store.tables.is_empty())
-        {
+        let lacks_tables = project.db.is_sql() && self.stores.iter().all(|it| it.tables.is_empty());
+        if lacks_tables && self.has_undo_log && project.recording.is_none() {
             return self.context.require_copy("the setup created no table");
         }
         for store in &mut self.stores {

@@ -15,10 +15,9 @@ use crate::app::{
         record::{Effect, Record, Source, text},
         record_diff::{Cell, RecordDiff},
         shape::{Learner, Matcher, Shape},
-        tokens,
         variables::{Renaming, Variables},
     },
-    model::clock::Clock,
+    model::{clock::Clock, tokens},
 };
 
 /// The search for a renaming gives up after this many dead ends, and accepts any generated values.
@@ -168,7 +167,10 @@ impl Pattern {
     }
 
     fn cells(&self) -> impl Iterator<Item = (&Record, &String, &Shape)> {
-        let tables = self.items.iter().filter(|it| it.sample.source == Source::Table);
+        let tables = self
+            .items
+            .iter()
+            .filter(|it| matches!(it.sample.source, Source::Table | Source::Redis));
         tables.flat_map(|it| it.columns().map(|(name, shape)| (&it.sample, name, shape)))
     }
 

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::app::judge::comparison::record::Source;
+use crate::app::judge::comparison::{key_records, record::Source};
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
 pub(crate) struct RecordDiff {
@@ -62,6 +62,15 @@ impl RecordDiff {
             }
             _ => vec![self.name.clone()],
         }
+    }
+
+    /// The Redis key that differs, if one does. `name` may be only its pattern.
+    pub(crate) fn redis_key(&self) -> Option<&str> {
+        (self.source == Source::Redis).then(|| self.column(key_records::KEY).unwrap_or(&self.name))
+    }
+
+    pub(crate) fn column(&self, name: &str) -> Option<&str> {
+        self.row.iter().find(|(own, _)| own == name).map(|(_, value)| value.as_str())
     }
 
     /// Whether a new row has another key than its counterpart.

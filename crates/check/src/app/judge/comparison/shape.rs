@@ -8,10 +8,12 @@ use crate::app::{
     judge::comparison::{
         outline::Outline,
         record::text,
-        tokens,
         variables::{Occurrence, Renaming, Variables},
     },
-    model::clock::{self, Clock},
+    model::{
+        clock::{self, Clock},
+        tokens,
+    },
 };
 
 /// The most characters of a value in a report. All of it is compared.

@@ -1,12 +1,6 @@
-//! The kinds of database that an application can use.
+//! The kinds of SQL database that an application can use.
 
-use clap::ValueEnum;
-use serde::Deserialize;
-
-#[derive(
-    Debug, Clone, Copy, PartialEq, Eq, ValueEnum, Deserialize, strum::Display, strum::IntoStaticStr,
-)]
-#[serde(rename_all = "lowercase")]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, strum::Display, strum::IntoStaticStr)]
 #[strum(serialize_all = "lowercase")]
 pub(crate) enum Dialect {
     /// PostgreSQL

@@ -52,6 +52,10 @@ impl Reply {
         Self::Error { message: shorten(message, 200), conflict }
     }
 
+    pub(crate) fn first_row(&self) -> &[String] {
+        if let Self::Rows { first, .. } = self { first } else { &[] }
+    }
+
     pub(crate) fn is_error(&self) -> bool {
         matches!(self, Self::Error { .. })
     }

@@ -4,6 +4,7 @@ use serde_json::Value;
 
 use super::{Item, Pattern, Sample, group, groups};
 use crate::app::judge::comparison::{
+    key_records,
     record::{Effect, Record, Source, text},
     record_diff::{Cell, DiffKind, RecordDiff},
     shape::{Matcher, Shape, reported},
@@ -45,13 +46,17 @@ impl Pattern {
             let cells = twins
                 .into_iter()
                 .map(|(index, it)| (cells(Some(it), Some(record), matcher), index));
-            let kind = match cells.min_by_key(|(cells, _)| cells.len()) {
-                Some((cells, index)) => {
-                    items.remove(index);
-                    DiffKind::Changed { cells }
-                }
-                None => self.unpaired(run, None, Some(record), matcher),
-            };
+            // The name of a Redis key may have an id, which says less than its value.
+            let is_in_name =
+                |cell: &Cell| record.source == Source::Redis && cell.column == key_records::KEY;
+            let kind =
+                match cells.min_by_key(|(cells, _)| (cells.len(), !cells.iter().any(is_in_name))) {
+                    Some((cells, index)) => {
+                        items.remove(index);
+                        DiffKind::Changed { cells }
+                    }
+                    None => self.unpaired(run, None, Some(record), matcher),
+                };
             differences.push(difference(record, kind));
         }
         for item in items {

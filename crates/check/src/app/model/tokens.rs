@@ -3,9 +3,9 @@
 use crate::app::model::clock;
 
 /// What may join the parts of one generated word, as in a UUID, a JWT or Base64.
-pub(super) const JOINERS: &str = "-_/+=.$%~";
+pub(crate) const JOINERS: &str = "-_/+=.$%~";
 
-pub(super) fn is_word(token: &str) -> bool {
+pub(crate) fn is_word(token: &str) -> bool {
     token.starts_with(is_word_character)
 }
 
@@ -14,7 +14,7 @@ fn is_word_character(character: char) -> bool {
 }
 
 /// Dates, words, and single other characters.
-pub(super) fn words(mut text: &str) -> Vec<&str> {
+pub(crate) fn words(mut text: &str) -> Vec<&str> {
     let mut tokens = Vec::new();
     while let Some(first) = text.chars().next() {
         let length = clock::date_length(text).unwrap_or_else(|| match is_word_character(first) {
@@ -28,13 +28,13 @@ pub(super) fn words(mut text: &str) -> Vec<&str> {
     tokens
 }
 
-pub(super) fn is_number(token: &str) -> bool {
+pub(crate) fn is_number(token: &str) -> bool {
     token.starts_with(|it: char| it.is_ascii_digit())
         && token.chars().all(|it| it.is_ascii_digit() || it == '.')
 }
 
 /// The numbers of a word, and what is between them.
-pub(super) fn numbers(mut word: &str) -> Vec<&str> {
+pub(crate) fn numbers(mut word: &str) -> Vec<&str> {
     let digits = |text: &str| text.find(|it: char| !it.is_ascii_digit()).unwrap_or(text.len());
     let mut tokens = Vec::new();
     while !word.is_empty() {
@@ -53,7 +53,7 @@ pub(super) fn numbers(mut word: &str) -> Vec<&str> {
 }
 
 /// The longest start and end that all words share, each up to a joiner.
-pub(super) fn affixes<'a>(words: &[&'a str]) -> (&'a str, &'a str) {
+pub(crate) fn affixes<'a>(words: &[&'a str]) -> (&'a str, &'a str) {
     let first = words[0];
     let joiners = || first.match_indices(|it| JOINERS.contains(it)).map(|(at, _)| at);
     let mut prefixes = joiners().map(|at| &first[..=at]);
@@ -66,6 +66,6 @@ pub(super) fn affixes<'a>(words: &[&'a str]) -> (&'a str, &'a str) {
 }
 
 /// The text without the words that have digits, which are the ones that usually vary.
-pub(super) fn skeleton(text: &str) -> String {
+pub(crate) fn skeleton(text: &str) -> String {
     words(text).into_iter().filter(|word| !word.contains(|it: char| it.is_ascii_digit())).collect()
 }

@@ -1,0 +1,180 @@
+//! Which Redis keys hold data, as opposed to a cache, a counter of attempts or a queue's bookkeeping.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    app::{
+        judge::{
+            baseline::Baseline,
+            comparison::{
+                key_records,
+                record::{self, Effect},
+                record_diff::{DiffKind, RecordDiff},
+            },
+            outcome::Run,
+            tolerances::Comparison,
+        },
+        model::{
+            history::History,
+            ids::Role,
+            plan::Experiment,
+            redis_key::{self, KeyChange},
+            statement::{parsed::Statement, reply::Reply},
+            step::Step,
+            tokens,
+        },
+    },
+    engine::redis_command::KeyId,
+};
+
+/// The changed keys that are compared as rows are, if Redis is the only store.
+pub(super) fn changes<'a>(
+    run: &'a History,
+    read_keys: &BTreeSet<Vec<u8>>,
+) -> impl Iterator<Item = &'a KeyChange> {
+    let queue_keys = &run.state.queue_keys;
+    // A library keeps its keys under one prefix, as in `rq:job:…`. The application may share it.
+    let is_bookkeeping = |key: &Vec<u8>| {
+        let shares_prefix = queue_keys.iter().any(|other| prefix(other) == prefix(key));
+        queue_keys.contains(key) || shares_prefix && !read_keys.contains(key)
+    };
+    run.state.key_changes.iter().flatten().filter(move |change| !is_bookkeeping(&change.key.1))
+}
+
+fn prefix(key: &[u8]) -> Option<&[u8]> {
+    key.split(|byte| !byte.is_ascii_alphabetic()).find(|word| !word.is_empty())
+}
+
+/// The keys that every one of these runs reads, outside of a worker's polls.
+pub(super) fn read_keys(serial: &[Run]) -> BTreeSet<Vec<u8>> {
+    let keys = |run: &Run| {
+        let reads = run.steps.iter().filter(|step| step.is_read() && !step.is_poll);
+        BTreeSet::from_iter(reads.flat_map(|step| step.statement.keys.clone()))
+    };
+    serial.iter().map(keys).reduce(|shared, next| &shared & &next).unwrap_or_default()
+}
+
+/// Beside an SQL database, a key is data if it has no TTL, and is computed from its own old value.
+///
+/// ```text
+/// A: GET stock -> 5, SET stock 4
+/// B:                              GET stock -> 4, SET stock 3
+/// ```
+pub(super) fn is_data(baseline: &Baseline<'_>, key: &KeyId) -> bool {
+    Role::OPERATIONS.into_iter().any(|first| {
+        let run = baseline.starting_with(first);
+        let is_modified =
+            [first.other(), Role::Worker].into_iter().any(|role| reads_then_writes(run, role, key));
+        run.state.persistent_keys.contains(key) && is_modified && !is_copied_from_rows(run, key)
+    })
+}
+
+/// A write after a miss only fills a cache.
+fn reads_then_writes(run: &Run, role: Role, (_, key): &KeyId) -> bool {
+    let mut uses = run.steps_of(role).filter(|step| step.statement.keys.contains(key));
+    let is_hit = |step: &Step| {
+        let Reply::Value(value) = &step.reply else { return step.is_read() };
+        // From `EXISTS`, `LLEN` or `TTL`, such a number means that the key is missing.
+        let returns_value = step.statement.commands.iter().any(|(name, _)| name.contains("GET"));
+        let is_missing = !returns_value && value.parse::<i64>().is_ok_and(|number| number <= 0);
+        step.is_read() && !is_missing && !["", "nil", "OK"].contains(&value.as_str())
+    };
+    uses.any(is_hit) && uses.any(Step::has_effect)
+}
+
+/// Whether the key ends with a value that the run has written to a seeded row, or has computed
+/// from the rows that it wrote, as a count does.
+fn is_copied_from_rows(run: &Run, key: &KeyId) -> bool {
+    let text = run.outcome.keys.get(key).map(record::text).unwrap_or_default();
+    let words = tokens::words(&text);
+    let is_in_key = |value: &str| {
+        let own = tokens::words(value.trim_matches('\''));
+        !own.is_empty() && words.windows(own.len()).any(|window| window == own)
+    };
+
+    let updates = run.outcome.effects().filter(|row| row.effect == Effect::Updated);
+    let mut updated =
+        updates.flat_map(|row| row.fields().filter(|(name, _)| !row.key.contains(name)));
+    let [one, other] = Role::OPERATIONS.map(|role| {
+        BTreeSet::from_iter(run.steps_of(role).flat_map(|step| step.reply.first_row()))
+    });
+    updated.any(|(_, value)| is_in_key(&record::text(value)))
+        || one.symmetric_difference(&other).any(|value| is_in_key(value))
+}
+
+/// Why correct code may have this difference in a key, if it may.
+pub(super) fn doubt(comparison: &Comparison<'_>, diff: &RecordDiff) -> Option<&'static str> {
+    let Comparison { run, baseline, experiment, .. } = comparison;
+    let key = diff.redis_key().filter(|_| *experiment == Experiment::Interleave)?.as_bytes();
+    let is_read = run
+        .steps
+        .iter()
+        .any(|step| !step.statement.may_change() && step.statement.keys.contains(key));
+    let is_only_here = matches!(diff.kind, DiffKind::Extra { serial_count: 0, .. });
+
+    if !is_read && counts_attempts(run, baseline, key) {
+        Some("which was incremented for an attempt that failed")
+    } else if differs_in_ids(run, diff, is_read) {
+        Some("whose ids from a counter are in another order")
+    } else {
+        (is_read && is_only_here && has_ttl(run, key)).then_some("which may be a cache")
+    }
+}
+
+/// Whether a run has changed this key, and the key expires.
+pub(super) fn has_ttl(run: &Run, key: &[u8]) -> bool {
+    run.state.key_changes.iter().flatten().any(|change| change.key.1 == key && change.has_ttl)
+}
+
+/// Whether an operation that met a conflict has incremented the key for an attempt that it gave up.
+///
+/// ```text
+/// A: SET lock NX,                                  SET stock 4, DEL lock
+/// B:              INCR attempts, SET lock NX -> nil
+/// ```
+fn counts_attempts(run: &Run, baseline: &Baseline<'_>, key: &[u8]) -> bool {
+    let may_increment = |step: &&Step| {
+        let Statement { commands, keys, .. } = &step.statement;
+        let increments =
+            commands.iter().any(|(name, own)| own == key && redis_key::is_increment(name));
+        step.has_effect() && (increments || step.statement.is_script() && keys.contains(key))
+    };
+    Role::OPERATIONS.into_iter().any(|role| {
+        let [own, serial] = [run, baseline.starting_with(role)]
+            .map(|run| run.steps_of(role).filter(may_increment).count());
+        let has_given_up =
+            run.outcome.contended.contains(&role) && !run.outcome.succeeded.contains(&role);
+        own > if has_given_up { 0 } else { serial }
+    })
+}
+
+/// Whether two new entries differ only in numbers that `INCR` has handed out. A restore sets such a
+/// counter back, so its ids look like constants. The value of a key that is read is never an id.
+///
+/// ```text
+/// A: INCR ids -> 1,                                  DECR stock, SET order:1
+/// B:                INCR ids -> 2, DECR stock, SET order:2
+/// ```
+fn differs_in_ids(run: &Run, diff: &RecordDiff, is_read: bool) -> bool {
+    let DiffKind::Changed { cells } = &diff.kind else { return false };
+    let is_own = |step: &Step| {
+        diff.redis_key().is_some_and(|key| step.statement.keys.contains(key.as_bytes()))
+    };
+    let (own, draws): (Vec<&Step>, Vec<&Step>) = run.steps.iter().partition(|step| is_own(step));
+    let increments =
+        |step: &&Step| step.statement.commands.iter().any(|(name, _)| name.contains("INCR"));
+    let is_computed =
+        is_read || own.iter().any(|step| increments(step) || step.statement.is_script());
+
+    let ids = BTreeSet::from_iter(
+        draws.into_iter().filter(increments).map(|step| step.reply.summary(|_| false)),
+    );
+    let without_ids = |text: &str| {
+        String::from_iter(tokens::numbers(text).into_iter().filter(|it| !ids.contains(*it)))
+    };
+    cells.iter().all(|cell| {
+        let may_be_id =
+            !is_computed || [key_records::KEY, key_records::FIELD].contains(&cell.column.as_str());
+        may_be_id && without_ids(&cell.value) == without_ids(&cell.serial_value)
+    })
+}
