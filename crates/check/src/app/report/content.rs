@@ -285,7 +285,7 @@ impl FindingContent {
 
     /// When it matters that both succeeded, although the data is right.
     pub(super) fn relevance(&self) -> Option<&'static str> {
-        (self.tier == Tier::Answer && self.id == Verdict::Race).then_some("That is harmless for a double delete, but harmful if the success itself grants something, as with a one-time code.")
+        (self.tier == Tier::Answer && self.id == Verdict::Race).then_some("That is harmless if the reply only reports a change, as for a double delete, but harmful if the success itself grants something, as with a one-time code.")
     }
 
     /// The first line in the user's own files.

@@ -18,6 +18,7 @@ use crate::{
         model::{
             ids::Role,
             plan::FaultKind,
+            statement::sql_facts::Kind,
             verdict::{Severity, Verdict},
         },
         project::operation_pair::OperationPair,
@@ -242,12 +243,24 @@ pub(super) fn summary(finding: &Finding, operations: &OperationPair<'_>) -> Stri
     match (harm.verdict, first, run.outcome.errors.last_key_value()) {
         (Verdict::Race, Some(first), _) if is_bypass => format!("{first}; both succeeded"),
         (Verdict::Race | Verdict::DoubleDelete, None, _) if is_bypass => {
-            "both succeeded, but the data is right".to_owned()
+            format!("both succeeded, but the {}", data_claim(run, operations))
         }
         (Verdict::Deadlock, ..) => "a deadlock".to_owned(),
         (Verdict::Constraint, ..) => "one fails at a constraint".to_owned(),
         (Verdict::Error, _, Some((role, error))) => format!("{} ended with {error}", name(*role)),
         (_, first, _) => describe_harm(finding, operations, first, &name).1,
+    }
+}
+
+/// What can be said of the data of a run without a difference.
+fn data_claim(run: &Run, operations: &OperationPair<'_>) -> &'static str {
+    let project = operations.project;
+    let writes_keys =
+        run.steps.iter().any(|step| step.statement.kind == Kind::Redis && step.has_effect());
+    match (project.db.is_sql() && writes_keys, project.ignore.is_empty()) {
+        (true, _) => "compared rows are right",
+        (false, false) => "compared data is right",
+        (false, true) => "data is right",
     }
 }
 
@@ -261,6 +274,7 @@ fn describe_harm(
     let failed = Role::OPERATIONS.into_iter().find(|it| !run.outcome.succeeded.contains(it));
     let name = |role: Option<Role>| role.map(name).unwrap_or_default();
     let refused = Role::OPERATIONS.into_iter().find(|it| !harm.serial_successes.contains(it));
+    let data = data_claim(run, operations);
     let both = match operations.has_one_operation() {
         true => "both succeeded. Run one at a time, the second is refused".to_owned(),
         false => format!("both succeeded. Run one at a time, {} is refused", name(refused)),
@@ -279,7 +293,7 @@ fn describe_harm(
                 (Some(first), Some(_)) if failed.is_none() => format!("{both}. {first}"),
                 (Some(first), _) => first,
                 (None, Some(_)) if failed.is_none() => {
-                    format!("{both}{}. The data is right", nearest_order(finding))
+                    format!("{both}{}. The {data}", nearest_order(finding))
                 }
                 (None, _) => "no serial order ends as this schedule does".to_owned(),
             };
@@ -346,9 +360,7 @@ fn describe_harm(
         }
         Verdict::DoubleDelete => (
             "Double delete",
-            format!(
-                "{both}. The data is right. This is harmful if the deleted row is a one-time code"
-            ),
+            format!("{both}. The {data}. This is harmful if the deleted row is a one-time code"),
         ),
         Verdict::InsertOrder => (
             "Insert order",

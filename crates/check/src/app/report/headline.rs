@@ -354,10 +354,10 @@ fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Cav
     let clauses = warning.into_iter().chain(caveats.gaps.iter().map(|gap| gap.text.clone()));
     let clauses = clauses.collect::<Vec<_>>().join(", and ");
     let is_replay = pairs.iter().any(|it| it.progress.is_replay);
-    let has_allowed = findings.iter().any(|it| it.id.severity(false, &[]) == Severity::Failure);
+
     let has_accepted =
         check.findings().iter().any(|(_, finding)| finding.severity == Severity::Accepted);
-    let mut line = match (has_accepted, has_allowed) {
+    let mut line = match (has_accepted, !warnings.is_empty()) {
         (true, _) if check.project.accepts_all => {
             format!("{} now accepts every failure that was found in ", accepted::NAME)
         }
