@@ -18,6 +18,7 @@ pub(crate) mod observation;
 pub(crate) mod outcome;
 pub(crate) mod pass_gaps;
 pub(crate) mod references;
+pub(crate) mod refusal;
 pub(crate) mod repeatability;
 pub(crate) mod run_gaps;
 pub(crate) mod serial_orders;

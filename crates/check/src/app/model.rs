@@ -1,6 +1,7 @@
 //! The data that all other folders share: statements, steps, plans, and the history of a run.
 //! Nothing here uses a server, or decides a verdict.
 
+pub(crate) mod behavior;
 pub(crate) mod clock;
 pub(crate) mod coverage;
 pub(crate) mod encoding;

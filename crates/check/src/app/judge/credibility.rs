@@ -3,20 +3,29 @@
 
 use std::collections::BTreeSet;
 
-use crate::app::{
-    judge::{
-        baseline::Baseline,
-        comparison::record::{self, Effect, Record},
-        gap::{self, Gap, Gaps},
-        outcome::Run,
-        success,
+use crate::{
+    app::{
+        judge::{
+            baseline::Baseline,
+            comparison::record::{self, Effect, Record},
+            gap::{self, Gap, Gaps},
+            outcome::Run,
+            refusal, success,
+        },
+        model::{
+            behavior::ReplyDistance,
+            exchange::Exchange,
+            ids::Role,
+            statement::{
+                parsed::Statement,
+                reply::Reply,
+                sql_facts::{IfLocked, Verb},
+            },
+            step::Step,
+            table,
+        },
     },
-    model::{
-        ids::Role,
-        statement::{parsed::Statement, reply::Reply, sql_facts::Verb},
-        step::Step,
-        table,
-    },
+    engine::text::shorten,
 };
 
 /// Adds a gap for each operation of a run that failed for a reason outside the data.
@@ -30,11 +39,39 @@ pub(crate) fn add_gaps(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
         } else if reuses_generated_key(baseline, run, role) {
             "because both instances generated the same key, as from a block of ids in memory"
         } else {
+            // Responses differ from run to run, so one is enough.
+            let is_named = gaps.contains_key(&Gap::UnexplainedRefusal);
+            let is_unexplained = !is_named && *status < 300 && is_new_refusal(baseline, run, role);
+            gap::add(
+                gaps,
+                Gap::UnexplainedRefusal,
+                is_unexplained.then(|| response(baseline, run, role)),
+            );
             continue;
         };
         let name = baseline.operations.get(role).name.as_deref().unwrap_or("the operation");
         gap::add(gaps, Gap::UnreliableBaseline, [format!("{name} got {status} {cause}")]);
     }
+}
+
+/// Whether no conflict explains a refusal, and no serial run has its words.
+fn is_new_refusal(baseline: &Baseline<'_>, run: &Run, role: Role) -> bool {
+    let may_lack_lock =
+        run.steps_of(role).any(|step| step.statement.facts.if_locked == IfLocked::Refuse);
+    if run.plan.pauses.is_empty() || run.outcome.contended.contains(&role) || may_lack_lock {
+        return false;
+    }
+    let serial = baseline
+        .serial
+        .iter()
+        .flat_map(|run| run.outcome.refusals.keys().map(|role| refusal::reply(run, *role)));
+    let serial = Vec::from_iter(serial);
+    serial.is_empty() || refusal::reply(run, role).distance(&serial) == ReplyDistance::Wording
+}
+
+pub(super) fn response(baseline: &Baseline<'_>, run: &Run, role: Role) -> String {
+    let text = run.exchanges_of(role).next_back().map(Exchange::describe).unwrap_or_default();
+    shorten(&baseline.operations.project.secrets.mask_output(&text), 160)
 }
 
 /// A pair of recorded requests runs in the state before A's.

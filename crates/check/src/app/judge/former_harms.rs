@@ -52,6 +52,5 @@ fn without_refusals(run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
 }
 
 fn is_refused_in_body(run: &Run, role: Role) -> bool {
-    let is_refusal = |response: &Exchange| response.is_ok() && !response.rpc_errors().is_empty();
-    run.exchanges_of(role).next_back().is_some_and(is_refusal)
+    run.exchanges_of(role).next_back().is_some_and(Exchange::is_ok)
 }

@@ -79,6 +79,9 @@ pub(crate) enum Gap {
     /// An operation failed for a reason outside the data, such as a rate limit, an expired token,
     /// or a block of ids in memory. The serial runs then do not show what is right.
     UnreliableBaseline,
+    /// A response with the status of a success refused a request, as in no serial run. It may report
+    /// a crash.
+    UnexplainedRefusal,
 }
 
 /// Each gap, with what it concerns: statements, columns or keys.

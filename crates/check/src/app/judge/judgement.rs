@@ -16,11 +16,11 @@ use crate::{
         judge::{
             baseline::Baseline,
             comparison::record_diff::RecordDiff,
-            data_keys,
+            credibility, data_keys,
             differences::{self, Difference},
             gap::{self, Gap, Gaps},
             harm::Harm,
-            outcome::{Outcome, Run},
+            outcome::{Outcome, Run, UnhandledError},
             references::{Reference, References},
             success,
             tolerances::{Comparison, Excuse, Reruns, TOLERANCES},
@@ -153,6 +153,10 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         | Difference::RequestOrder => Consequence::Harm(data_verdict(comparison), None),
         Difference::Invariant => Consequence::Harm(Verdict::Invariant, None),
         Difference::Deadlock => Consequence::Harm(Verdict::Deadlock, None),
+        Difference::Error(role) if may_report_conflict(comparison, role) => Consequence::Gap(
+            Gap::UnexplainedRefusal,
+            credibility::response(comparison.baseline, comparison.run, role),
+        ),
         Difference::Error(_) => Consequence::Harm(Verdict::Error, None),
         Difference::Constraint(_) => Consequence::Harm(Verdict::Constraint, None),
         Difference::InsertOrder => Consequence::Harm(Verdict::InsertOrder, None),
@@ -166,6 +170,15 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         Difference::Message(name) => Consequence::Gap(Gap::UncomparedEffect, name),
         Difference::StackTrace(process) => Consequence::Gap(Gap::LoggedError, process.to_owned()),
     }
+}
+
+/// Whether an error without a class may be how optimistic locking reports its conflict. It is not if
+/// the serial runs show another way to refuse.
+fn may_report_conflict(Comparison { run, baseline, .. }: &Comparison<'_>, role: Role) -> bool {
+    let is_ambiguous = matches!(run.outcome.errors.get(&role), Some(UnhandledError::Internal(error)) if error.may_be_deliberate);
+    let is_never_refused =
+        baseline.serial.iter().all(|it| !it.outcome.refusals.contains_key(&role));
+    is_ambiguous && is_never_refused && run.outcome.contended.contains(&role)
 }
 
 /// The verdict on a run whose rows, calls or successes are not those of the serial order.

@@ -16,12 +16,12 @@ use crate::{
             },
             contention, data_keys,
             outcome::{Outcome, Run, UnhandledError},
+            refusal::{self, Refusals},
             stack_trace,
-            success::Success,
+            success::{self, Success},
             worker_names::WorkerNames,
         },
         model::{
-            exchange::Exchange,
             exit::Exit,
             history::{Ending, FinalState, History},
             ids::{Role, Slot},
@@ -47,6 +47,7 @@ pub(crate) struct Observer {
     pub ignored: Ignored,
     /// Which responses of A and of B are successes.
     successes: [Success; 2],
+    refusals: [Refusals; 2],
     pub worker_names: WorkerNames,
     /// The Redis keys that every serial run reads.
     read_keys: BTreeSet<Vec<u8>>,
@@ -59,9 +60,25 @@ impl Observer {
                 if operations.has_one_operation() { &Role::OPERATIONS[..] } else { &[role] };
             Success::learn(operations.get(role), roles, serial, ignored)
         });
+
+        let samples = Role::OPERATIONS.map(|role| {
+            let success = &successes[usize::from(role == Role::B)];
+            let mut runs = Vec::from_iter(serial.iter().filter(|run| {
+                success::only_response(run, role).is_some() && success.is_met(run, role)
+            }));
+            runs.sort_by_key(|run| run.plan.order.first() != Some(&role));
+            Vec::from_iter(runs.into_iter().map(|run| refusal::behavior(run, role, ignored)))
+        });
+        let refusals = Role::OPERATIONS.map(|role| {
+            let [own, other] =
+                [role, role.other()].map(|it| &samples[usize::from(it == Role::B)][..]);
+            let twins = if operations.has_one_operation() { other } else { &[] };
+            Refusals::learn(operations.get(role), &[own, twins].concat())
+        });
         Self {
             ignored: ignored.clone(),
             successes,
+            refusals,
             worker_names: WorkerNames::default(),
             read_keys: data_keys::read_keys(serial),
         }
@@ -69,6 +86,17 @@ impl Observer {
 
     pub(super) fn success(&self, role: Role) -> &Success {
         &self.successes[usize::from(role == Role::B)]
+    }
+
+    fn has_succeeded(&self, run: &History, role: Role) -> bool {
+        let refusals = |role: Role| &self.refusals[usize::from(role == Role::B)];
+        let has_worked = |role: Role| {
+            self.success(role).is_met(run, role)
+                && !refusals(role).is_refused(run, role, &self.ignored)
+        };
+        let says_no = |role: Role| refusals(role).has_refusal_reply(run, role);
+        // If both give the reply of the second one, it may only be a count that both have raised.
+        has_worked(role) && (!says_no(role) || says_no(role.other()))
     }
 
     pub(crate) fn observe(&self, history: History) -> Run {
@@ -117,7 +145,7 @@ impl Observer {
             ..Outcome::default()
         };
         for (&role, ending) in &run.endings {
-            if self.success(role).is_met(run, role) {
+            if self.has_succeeded(run, role) {
                 outcome.succeeded.insert(role);
                 outcome.records.push(reply(run, role, ending));
             } else {
@@ -131,7 +159,8 @@ impl Observer {
             if run.steps_of(role).any(Step::may_report_conflict) {
                 outcome.contended.insert(role);
             }
-            let in_body = || rpc_error(run, role).filter(|_| !outcome.succeeded.contains(&role));
+            let in_body =
+                || (!outcome.succeeded.contains(&role)).then(|| error_in_body(run, role))?;
             if let Some(error) = unhandled_error(run, role, ending).or_else(in_body) {
                 if contention::has_given_up_waiting(run, role) {
                     outcome.timed_out.insert(role);
@@ -219,14 +248,17 @@ fn unhandled_error(run: &Run, role: Role, ending: &Ending) -> Option<UnhandledEr
     exception.map(UnhandledError::Exception).or(signal.map(UnhandledError::Signal))
 }
 
-fn rpc_error(run: &Run, role: Role) -> Option<UnhandledError> {
-    let errors: Vec<Value> = run.exchanges_of(role).flat_map(Exchange::rpc_errors).collect();
-    let is_relayed =
-        |step: &Step| errors.iter().any(|error| step.reply.is_quoted_in(&error.to_string()));
+/// The crash that a response reports without a 500.
+fn error_in_body(run: &Run, role: Role) -> Option<UnhandledError> {
+    let responses =
+        || run.exchanges_of(role).filter(|it| it.is_ok() || !it.rpc_errors().is_empty());
+    let is_relayed = |step: &Step| {
+        responses().any(|it| step.reply.is_quoted_in(&String::from_utf8_lossy(&it.body)))
+    };
     if run.steps_of(role).any(is_relayed) {
         return Some(UnhandledError::Relayed);
     }
-    errors.iter().any(rpc::is_internal).then_some(UnhandledError::Internal)
+    responses().find_map(|it| rpc::internal_error(&it.body)).map(UnhandledError::Internal)
 }
 
 /// Whether one of these keys is a lock that two actors tried to take.

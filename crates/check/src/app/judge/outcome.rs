@@ -19,6 +19,7 @@ use crate::{
             exit::Exit,
             history::{History, Violation},
             ids::Role,
+            rpc::InternalError,
             statement::reply::Conflict,
             step::Step,
         },
@@ -34,7 +35,7 @@ pub(crate) enum UnhandledError {
     #[strum(to_string = "the database's error in its response")]
     Relayed,
     #[strum(to_string = "an internal error in its response")]
-    Internal,
+    Internal(InternalError),
     #[strum(to_string = "a dropped connection")]
     Disconnect,
     #[strum(to_string = "signal {0}")]

@@ -9,7 +9,7 @@ use url::Url;
 
 use crate::{
     app::{
-        judge::outcome::Run,
+        judge::{outcome::Run, refusal},
         model::{
             exchange::Exchange,
             exit::Exit,
@@ -127,6 +127,7 @@ pub(crate) fn is_replayed(
         && is_same_place
         && (request.is_refused || response.rpc_errors().is_empty())
         && (has_changed(run, role, ignored) || run.has_job())
+        && !refusal::deviates(&request.behavior, run, role, ignored)
 }
 
 fn meets(SuccessRule { status, location, body }: &SuccessRule, response: &Exchange) -> bool {
@@ -142,7 +143,7 @@ fn meets(SuccessRule { status, location, body }: &SuccessRule, response: &Exchan
 }
 
 /// The response of an operation that sends one request. A longer script judges its own.
-fn only_response(run: &History, role: Role) -> Option<&Exchange> {
+pub(super) fn only_response(run: &History, role: Role) -> Option<&Exchange> {
     let mut exchanges = run.exchanges_of(role);
     exchanges.next().filter(|_| exchanges.next().is_none())
 }
@@ -227,7 +228,7 @@ pub(crate) fn has_written(run: &History, role: Role, ignored: &Ignored) -> bool 
     run.steps_of(role).any(|step| is_lasting(run, step, ignored))
 }
 
-fn is_lasting(run: &History, step: &Step, ignored: &Ignored) -> bool {
+pub(super) fn is_lasting(run: &History, step: &Step, ignored: &Ignored) -> bool {
     step.has_effect()
         && !run.is_rolled_back(step)
         && !step.statement.target.as_ref().is_some_and(|table| ignored.has_word(table))

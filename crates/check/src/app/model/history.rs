@@ -257,6 +257,16 @@ impl History {
         pairs.find(may_deadlock).filter(|_| !self.plan.pauses.is_empty())
     }
 
+    /// The values of the one-column primary keys that it has added.
+    pub(crate) fn new_ids(&self) -> BTreeSet<&str> {
+        let keys = self.inserted_rows().map(Change::key).filter(|key| key.len() == 1);
+        keys.flatten().collect()
+    }
+
+    pub(crate) fn inserted_rows(&self) -> impl Iterator<Item = &Change> {
+        table::inserted(&self.state.changes)
+    }
+
     pub(crate) fn has_stalled(&self) -> bool {
         self.events.iter().any(|event| matches!(event, Event::Stalled(_)))
     }

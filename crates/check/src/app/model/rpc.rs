@@ -2,6 +2,8 @@
 
 use serde_json::{Map, Value};
 
+use crate::app::model::tokens;
+
 /// How much of a request is searched for its GraphQL document.
 pub(crate) const REQUEST_MAX: usize = 1 << 20;
 const DOCUMENT_STARTS: [&str; 6] = ["mutation", "query", "subscription", "fragment", "{", "#"];
@@ -48,18 +50,56 @@ pub(crate) fn errors(response: &[u8], is_graphql: bool) -> Vec<Value> {
     batch.iter().map(errors_of).collect::<Option<Vec<_>>>().unwrap_or_default().concat()
 }
 
-/// Whether the server calls an error its own, as it would with a 500.
-pub(crate) fn is_internal(error: &Value) -> bool {
-    let extensions = error["extensions"].as_object().into_iter().flat_map(Map::values);
-    let mut labels = extensions.chain([&error["message"]]).filter_map(Value::as_str);
-    let says_so = |label: &str| {
-        let label = label.to_lowercase().replace(['_', '-'], " ");
-        label == "internal"
-            || ["internal error", "internal server error", "unexpected error"]
-                .iter()
-                .any(|start| label.starts_with(start))
-    };
-    error["code"] == INTERNAL_ERROR || labels.any(says_so)
+/// An error that the server calls its own, as it would with a 500.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct InternalError {
+    /// Its class, or else its message without values.
+    name: String,
+    /// Whether only a code says so, which Apollo also gives to an error that is thrown on purpose.
+    pub may_be_deliberate: bool,
+}
+
+/// The first such error anywhere in a JSON response, or in a stream of JSON lines.
+pub(crate) fn internal_error(response: &[u8]) -> Option<InternalError> {
+    fn find(value: &Value) -> Option<InternalError> {
+        match value {
+            Value::Array(items) => items.iter().find_map(find),
+            Value::Object(members) => {
+                as_internal(value).or_else(|| members.values().find_map(find))
+            }
+            _ => None,
+        }
+    }
+    serde_json::Deserializer::from_slice(response)
+        .into_iter()
+        .map_while(Result::ok)
+        .find_map(|it| find(&it))
+}
+
+fn as_internal(error: &Value) -> Option<InternalError> {
+    let message = error["message"].as_str().unwrap_or_default();
+    let extensions = &error["extensions"];
+    let labels = extensions.as_object().into_iter().flat_map(Map::values);
+    let label = labels.filter_map(Value::as_str).find(|label| says_internal(label));
+    let is_explicit = error["code"] == INTERNAL_ERROR || says_internal(message);
+
+    let trace =
+        extensions["stacktrace"][0].as_str().or(extensions["exception"]["stacktrace"][0].as_str());
+    let class = trace.and_then(|line| line.split(':').next()).filter(|class| *class != "Error");
+    // The engine itself throws this class too, for a null that the schema forbids.
+    let is_deliberate = class == Some("GraphQLError") && !message.contains("non-nullable");
+    (is_explicit || label.is_some() && !is_deliberate).then(|| InternalError {
+        name: class.map_or_else(|| tokens::skeleton(message), str::to_owned),
+        may_be_deliberate: !is_explicit
+            && class.is_none()
+            && label == Some("INTERNAL_SERVER_ERROR"),
+    })
+}
+
+fn says_internal(label: &str) -> bool {
+    let label = label.to_lowercase().replace(['_', '-'], " ");
+    let starts = ["internal error", "internal server error", "unexpected error"];
+    label == "internal" || starts.iter().any(|start| label.starts_with(start))
 }
 
 #[cfg(test)]
@@ -102,6 +142,15 @@ mod tests {
 
     #[test]
     fn an_internal_error_has_a_code_or_says_so() {
+        let of =
+            |error: &Value| internal_error(format!("{{}}\n[{{\"error\": {error}}}]").as_bytes());
+        let is_internal = |error: &Value| of(error).is_some();
+        let apollo = |message: &str, trace: &[&str]| json!({"message": message, "extensions": {"code": "INTERNAL_SERVER_ERROR", "stacktrace": trace}});
+        assert!(!is_internal(&apollo("Conflict", &["GraphQLError: Conflict"])));
+        assert!(!of(&apollo("x is null", &["TypeError: x is null"])).unwrap().may_be_deliberate);
+        assert_eq!(of(&apollo("No hold 7", &[])), of(&apollo("No hold 12", &[])));
+        assert_ne!(of(&apollo("No hold 7", &[])), of(&apollo("x is null", &[])));
+
         assert!(is_internal(&json!({"code": -32_603})));
         assert!(is_internal(&json!({"extensions": {"code": "INTERNAL_SERVER_ERROR"}})));
         assert!(!is_internal(&json!({"message": "Internal transfers are closed."})));

@@ -1,6 +1,7 @@
 //! Tables and their rows, as text.
 
 use std::{
+    collections::BTreeSet,
     hash::{BuildHasher, BuildHasherDefault, DefaultHasher},
     sync::Arc,
 };
@@ -59,6 +60,20 @@ pub(crate) struct Change {
 }
 
 impl Change {
+    /// The values of its primary key.
+    pub(crate) fn key(&self) -> Vec<&str> {
+        self.cells().filter(|(column, _)| column.is_key).map(|(_, value)| value).collect()
+    }
+
+    /// Those that are not NULL.
+    pub(crate) fn cells(&self) -> impl Iterator<Item = (&Column, &str)> {
+        self.table
+            .columns
+            .iter()
+            .zip(&self.row)
+            .filter_map(|(column, it)| Some((column, it.as_deref()?)))
+    }
+
     /// The bytes of its values.
     pub(crate) fn size(&self) -> usize {
         self.row.iter().flatten().map(String::len).sum()
@@ -71,4 +86,11 @@ impl Change {
             *value = format!("<{} bytes, digest {digest:016x}>", value.len());
         }
     }
+}
+
+/// The rows that are new, and not the new version of another.
+pub(crate) fn inserted(changes: &[Change]) -> impl Iterator<Item = &Change> {
+    let removed = changes.iter().filter(|it| it.count < 0).map(|it| (&it.table.name, it.key()));
+    let removed = BTreeSet::from_iter(removed);
+    changes.iter().filter(move |it| it.count > 0 && !removed.contains(&(&it.table.name, it.key())))
 }

@@ -4,8 +4,12 @@ use std::fmt;
 
 use http_body_util::Full;
 use hyper::{HeaderMap, Method, Request, Uri, body::Bytes, header};
+use tokio::time::Instant;
 
-use crate::{app::model::word_lists, engine::text::shorten};
+use crate::{
+    app::model::{behavior::Behavior, word_lists},
+    engine::text::shorten,
+};
 
 /// Identifies a state of the database, Redis and the files during a recording.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,6 +39,8 @@ pub(crate) struct RecordedRequest {
     /// By its status, or by the errors in its body.
     pub is_refused: bool,
     pub location: Option<String>,
+    pub behavior: Behavior,
+    pub recorded_at: Option<Instant>,
 }
 
 /// Without its headers and its body, which hold secrets.

@@ -9,7 +9,7 @@ use std::{
 use tokio::time::{Duration, Instant};
 
 use crate::app::{
-    judge::success,
+    judge::{refusal, success},
     model::{history::History, ids::Role, statement::parsed::Label, step::Step, table::Change},
     project::{
         ignored_data::Ignored,
@@ -78,8 +78,13 @@ impl Observed {
             .max();
         request.is_incidental = !success::has_effect(&run, Role::A, ignored)
             || recorded_request::looks_static(&request.method, &request.uri);
+        let writes = success::has_written(&run, Role::A, ignored);
+        if writes {
+            request.behavior = refusal::behavior(&run, Role::A, ignored);
+        }
+        request.recorded_at = responded_at;
         Self {
-            writes: success::has_written(&run, Role::A, ignored),
+            writes,
             problem: None,
             has_job: false,
             linger: linger.map_or(Duration::ZERO, |linger| linger + waits::LINGER_MARGIN),
@@ -387,7 +392,7 @@ impl Selection {
         self.body_bytes += request.body.len();
         // It came second, and may have been refused. In the state before both, it gets the first one's response.
         let response = if route == first.request.route { &first.request } else { &request };
-        let RecordedRequest { status, is_refused, location, .. } = response.clone();
+        let RecordedRequest { status, is_refused, location, behavior, .. } = response.clone();
         first.partner = Some(RecordedRequest {
             route,
             former_route,
@@ -397,6 +402,7 @@ impl Selection {
             status,
             is_refused,
             location,
+            behavior,
             ..request
         });
     }

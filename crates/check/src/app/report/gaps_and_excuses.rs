@@ -95,6 +95,9 @@ fn describe(gap: Gap, count: usize, subjects: Vec<String>, pairs: &[&PairResult<
             "the response comes before the first write, `{first}`, so no retry follows if that fails"
         ),
         Gap::UnreliableBaseline => format!("the serial runs are not reliable: {first}"),
+        Gap::UnexplainedRefusal => {
+            format!("a refusal that no serial run has may be a crash: {first}")
+        }
         Gap::AmbiguousRows => "too many new rows look alike to compare their ids".to_owned(),
         Gap::LongReply => format!("the reply of {subjects} was too long to compare whole"),
         Gap::UnseenResponses => {

@@ -1,0 +1,146 @@
+//! Learns from the serial runs how a request is refused, whatever its status or protocol.
+//!
+//! A request is refused if it leaves out writes that it makes when it works, and replies differently.
+//!
+//! ```text
+//! A: UPDATE stock, INSERT audit -> {"success": true}
+//! B:               INSERT audit -> {"success": false}
+//! ```
+
+use std::slice;
+
+use crate::app::{
+    judge::success,
+    model::{
+        behavior::{self, Behavior, LastingWrite, ReplyDistance, ReplyWords, Writes},
+        encoding,
+        history::History,
+        ids::Role,
+        statement::{parsed::MESSAGE_COMMANDS, sql_facts::Kind},
+        step::Step,
+        word_lists,
+    },
+    project::{ignored_data::Ignored, operation::Operation},
+};
+
+/// What the serial runs show of one operation.
+#[derive(Debug, Clone, Default)]
+pub(super) struct Refusals {
+    /// What it writes when it works.
+    writes: Writes,
+    success_replies: Vec<ReplyWords>,
+    refusal_replies: Vec<ReplyWords>,
+}
+
+impl Refusals {
+    /// `samples` are its executions with the status of a success, those that ran first at the front.
+    pub(super) fn learn(operation: &Operation, samples: &[Behavior]) -> Self {
+        let working =
+            samples.iter().find(|it| !it.writes.is_empty() && operation.success.is_none());
+        let Some(Behavior { writes, .. }) = working else { return Self::default() };
+
+        let recorded = operation.recorded().map(|request| &request.behavior);
+        let successes =
+            samples.iter().chain(recorded).filter(|it| it.writes.keys().eq(writes.keys()));
+        let success_replies = Vec::from_iter(successes.map(|it| it.reply.clone()));
+        let is_refused = |sample: &&Behavior| {
+            needed_distance(&sample.writes, writes)
+                .is_some_and(|it| sample.reply.distance(&success_replies) >= it)
+        };
+        let refusal_replies =
+            samples.iter().filter(is_refused).map(|it| it.reply.clone()).collect();
+        Self { writes: writes.clone(), success_replies, refusal_replies }
+    }
+
+    /// Whether an operation has left out its writes, and replied differently.
+    pub(super) fn is_refused(&self, run: &History, role: Role, ignored: &Ignored) -> bool {
+        let needed = needed_distance(&writes(run, role, ignored), &self.writes);
+        needed.is_some_and(|it| reply(run, role).distance(&self.success_replies) >= it)
+    }
+
+    /// Whether it has replied as a serial refusal does, whatever it wrote.
+    pub(super) fn has_refusal_reply(&self, run: &History, role: Role) -> bool {
+        !self.refusal_replies.is_empty() && {
+            let reply = reply(run, role);
+            reply.distance(&self.refusal_replies) == ReplyDistance::Same
+                && reply.distance(&self.success_replies) != ReplyDistance::Same
+        }
+    }
+}
+
+/// How much the reply must differ for these writes to be those of a refusal. `None` if they are all
+/// of the `working` ones, or include other work, as the second click on a toggle does.
+fn needed_distance(own: &Writes, working: &Writes) -> Option<ReplyDistance> {
+    let is_usual = |(name, write): (&String, &LastingWrite)| {
+        working.get(name).is_some_and(|it| write.values.is_subset(&it.values))
+    };
+    // The second item in a cart creates no cart, and gets another count. That is no refusal.
+    let distance = if own.values().all(|write| write.is_blind) {
+        ReplyDistance::Values
+    } else {
+        ReplyDistance::Wording
+    };
+    (own.len() < working.len() && own.iter().all(is_usual)).then_some(distance)
+}
+
+/// Whether a request has left out a recorded write, and replied in other words. What else it wrote
+/// does not count, because a login page may start a session.
+pub(super) fn deviates(recorded: &Behavior, run: &History, role: Role, ignored: &Ignored) -> bool {
+    let own = writes(run, role, ignored);
+    let needed = needed_distance(&own, &recorded.writes).unwrap_or(ReplyDistance::Wording);
+    recorded.writes.keys().any(|name| !own.contains_key(name))
+        && reply(run, role).distance(slice::from_ref(&recorded.reply)) >= needed
+}
+
+pub(crate) fn behavior(run: &History, role: Role, ignored: &Ignored) -> Behavior {
+    Behavior { writes: writes(run, role, ignored), reply: reply(run, role) }
+}
+
+pub(super) fn reply(run: &History, role: Role) -> ReplyWords {
+    let response = run.exchanges_of(role).next_back();
+    response.map(|response| ReplyWords::of(response, &run.new_ids())).unwrap_or_default()
+}
+
+pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
+    let ids = run.new_ids();
+    let reads = Vec::from_iter(run.steps_of(role).filter(|step| step.is_read()));
+    let is_work = |step: &&Step| match step.statement.kind {
+        Kind::Redis => success::is_lasting(run, step, ignored) && !is_lock_or_cache(run, step),
+        _ => success::is_lasting_work(run, step, ignored),
+    };
+
+    let mut writes = Writes::new();
+    for Step { statement, .. } in run.steps_of(role).filter(is_work) {
+        let appends =
+            statement.commands.iter().any(|(name, _)| MESSAGE_COMMANDS.contains(&name.as_str()));
+        let only_adds =
+            appends || statement.is_insert() && statement.clauses.assignments.is_empty();
+        let is_read = |read: &&Step| {
+            !read.statement.tables.is_disjoint(&statement.tables)
+                || !read.statement.keys.is_disjoint(&statement.keys)
+        };
+        // The label of a script changes once Redis has it, and that of an insert with its rows.
+        let name =
+            statement.script_hash.as_ref().or(statement.target.as_ref().filter(|_| only_adds));
+        let write = writes
+            .entry(name.cloned().unwrap_or_else(|| statement.label().0.to_string()))
+            .or_default();
+        write.is_blind = only_adds && !reads.iter().any(is_read);
+        for value in statement.clauses.values.iter().filter(|_| name.is_none() && !appends) {
+            write.values.extend(behavior::stable_words(value, &ids).map(str::to_owned));
+        }
+    }
+    writes
+}
+
+/// Whether a Redis command takes or releases a lock, saves a session, or fills the cache of a `GET`.
+fn is_lock_or_cache(run: &History, write: &Step) -> bool {
+    let keys = &write.statement.keys;
+    let uses = || run.steps_of(write.role()).filter(|step| step.statement.keys == *keys);
+    let is_lock = uses().any(|it| it.statement.is_redis_claim())
+        && uses().any(|it| it.statement.may_delete_key());
+    let is_session = keys.iter().all(|key| word_lists::SESSIONS.has_word_of(&encoding::text(key)));
+    let is_get = run.exchanges_of(write.role()).all(|it| it.request.starts_with("GET "));
+    let follows_miss = uses().next().is_some_and(|it| it.is_read() && it.reply.is_empty());
+    is_lock || is_session && !write.statement.may_delete_key() || is_get && follows_miss
+}
