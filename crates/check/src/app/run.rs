@@ -3,6 +3,7 @@
 pub(crate) mod actors;
 pub(crate) mod calibration;
 pub(crate) mod enqueueing;
+pub(crate) mod expiries;
 pub(crate) mod probe_cache;
 pub(crate) mod runner;
 pub(crate) mod stack_sampler;

@@ -3,6 +3,7 @@
 
 mod bottleneck;
 mod confirmation;
+mod expiry;
 pub(crate) mod explorer;
 mod fix_trial;
 mod follow_up;

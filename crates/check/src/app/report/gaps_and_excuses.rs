@@ -38,7 +38,9 @@ pub(super) fn gaps(check: &CheckResult<'_>, pairs: &[&PairResult<'_>]) -> Vec<Ta
 pub(super) fn gaps_of_recording(recording: &RecordingSummary) -> Vec<Tally<Gap>> {
     let requests =
         recording.left_out.iter().map(|left_out| left_out.request.clone()).collect::<BTreeSet<_>>();
+    let expired = recording.expired.iter().map(|name| format!("{name} stopped working"));
     let gaps = [
+        (Gap::UnreliableBaseline, expired.len(), expired.collect()),
         (Gap::RequestLeftOut, requests.len(), requests),
         (Gap::PairLeftOut, recording.unreached_pairs, BTreeSet::new()),
         (

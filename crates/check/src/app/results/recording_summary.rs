@@ -18,6 +18,8 @@ pub(crate) struct RecordingSummary {
     /// The names of the operations that replay.
     pub checked: Vec<String>,
     pub left_out: Vec<LeftOut>,
+    /// The names of the requests that stopped working during the check.
+    pub expired: BTreeSet<String>,
     /// The pairs of different requests in which one is refused in the state of the other.
     pub invalid_pairs: usize,
     /// The pairs of different requests that got no schedule.

@@ -25,6 +25,7 @@ use crate::{
         run::{
             actors::{Actors, Conditions, OperationState, Performed},
             calibration::Calibration,
+            expiries::Expiries,
             probe_cache::ProbeCache,
         },
         testbed::{commands::Identity, servers::Testbed},
@@ -62,6 +63,7 @@ pub(crate) struct Runner<'a> {
     /// Whether the applications may hold values from a run, which a restore does not remove.
     has_cached_state: bool,
     pub probes: ProbeCache,
+    pub expiries: Expiries,
 }
 
 impl<'a> Runner<'a> {
@@ -78,6 +80,7 @@ impl<'a> Runner<'a> {
 
             has_cached_state: false,
             probes: ProbeCache::default(),
+            expiries: Expiries::default(),
         }
     }
 

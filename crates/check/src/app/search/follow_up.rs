@@ -14,7 +14,7 @@ use crate::{
             finding::Finding,
         },
         run::runner::Runner,
-        search::{fix_trial::FixTrial, hook_trial, pairs::Check, source_probe},
+        search::{expiry, fix_trial::FixTrial, hook_trial, pairs::Check, source_probe},
     },
     engine::inconclusive::{Fallible, Inconclusive},
 };
@@ -189,7 +189,7 @@ impl Task {
         };
         context.progress("Trying a fix");
         let mut trial = FixTrial { runner, baseline, finding, schedules_max };
-        let fix = match trial.run().await {
+        let mut fix = match trial.run().await {
             Ok(fix) => fix,
             Err(Inconclusive(reason)) => {
                 context.notify(&format!("A fix could not be tried: {reason}"));
@@ -197,6 +197,14 @@ impl Task {
                 FixResult::Untried
             }
         };
+        // A request that has expired fails with any fix.
+        if matches!(&fix, FixResult::Tried(_, trial) if trial.errors_of_pass().is_none()) {
+            for (_, operation) in baseline.operations.iter() {
+                if expiry::check(runner, operation).await?.is_some() {
+                    fix = FixResult::Untried;
+                }
+            }
+        }
         finding.follow_up.is_fix_pending = self == Self::ShortTrial
             && matches!(fix, FixResult::Tried(_, Trial::Unfinished { .. }));
         finding.follow_up.fix = fix;

@@ -11,7 +11,7 @@ use crate::{
         results::finding::Finding,
         run::runner::Runner,
         search::{
-            bottleneck,
+            bottleneck, expiry,
             measurement::{self, End, Profile},
             schedules::{Announce, Phase, Search},
             status::Status,
@@ -163,6 +163,9 @@ impl<'a> Job<'_, 'a> {
         }
         let Some(result) = result.as_mut().filter(|pair| pair.skip.is_none() && end.is_none())
         else {
+            if let (Some(End::Expired(_)), Some(earlier)) = (&end, result) {
+                earlier.progress.is_unfinished = false;
+            }
             end.get_or_insert(End::Searched);
             return Ok(Some(0));
         };
@@ -194,7 +197,9 @@ impl<'a> Job<'_, 'a> {
         let remaining = search.remaining();
         if matches!(phase, Phase::Done) {
             result.progress.is_unfinished = false;
-            *end = Some(End::Searched);
+            *end = Some(
+                expiry::known(&self.runners[0], operations).map_or(End::Searched, End::Expired),
+            );
         }
         Ok(Some(remaining))
     }

@@ -12,13 +12,10 @@ use crate::{
             overlap,
             statement::{footprint::Footprint, parsed::Label},
         },
-        project::{operation::Operation, operation_pair::OperationPair},
+        project::operation_pair::OperationPair,
         results::pair_result::{PairResult, Skip},
-        run::{actors::Conditions, calibration::Calibration, runner::Runner},
-        search::{
-            replay_pass::{self, Mismatch},
-            runs, serial_runs,
-        },
+        run::{actors::Conditions, calibration::Calibration, expiries::Expiry, runner::Runner},
+        search::{expiry, runs, serial_runs},
     },
     engine::inconclusive::{Fallible, inconclusive},
 };
@@ -30,8 +27,8 @@ pub(super) enum End {
     Independent,
     /// B's request is refused in the state of A's.
     Invalid,
-    /// B's request no longer succeeds even in its own state, for this reason.
-    Expired(String),
+    /// A request no longer succeeds even in its own state.
+    Expired(Expiry),
     Failed(String),
 }
 
@@ -72,6 +69,9 @@ pub(super) async fn measure<'a>(
     context.progress(format!("Running {} without concurrency", operations.name()));
     let mut known = None;
     if let Some(visitor) = operations.get(Role::B).recorded() {
+        if let Some(expiry) = expiry::known(runner, operations) {
+            return Ok(Err(End::Expired(expiry)));
+        }
         runner.calibration = profiles
             .iter()
             .fold(learned.unwrap_or_default(), |known, own| known.with(&own.calibration));
@@ -81,15 +81,13 @@ pub(super) async fn measure<'a>(
             runner.run_under(operations, &operations.alone(Role::A), &warm_up).await?;
             runner.testbed.gate().forget_idle_statements();
         }
-        if !operations.has_one_operation()
-            && !success::is_replayed(
-                visitor,
-                &runner.run(operations, &operations.alone(Role::B)).await?,
-                Role::B,
-                &runner.ignored,
-            )
-        {
-            return explain_refusal(runner, operations.get(Role::B)).await.map(Err);
+        if !operations.has_one_operation() {
+            let run = runner.run(operations, &operations.alone(Role::B)).await?;
+            if !success::is_replayed(visitor, &run, Role::B, &runner.ignored) {
+                let expiry =
+                    expiry::in_run(runner, operations.get(Role::B), &run, Role::B, None).await?;
+                return Ok(Err(expiry.map_or(End::Invalid, End::Expired)));
+            }
         }
         if !mem::take(&mut runner.calibration.must_watch) || !operations.has_one_operation() {
             known = serial_runs::measure_known(runner, operations.clone(), [true; 2]).await?;
@@ -131,19 +129,13 @@ pub(super) async fn measure<'a>(
             baseline?
         }
     };
-    Ok(Ok(PairResult::new(baseline)))
-}
 
-/// A request that is refused in another one's state makes their pair invalid, but only if it still
-/// succeeds in its own.
-async fn explain_refusal(runner: &mut Runner<'_>, operation: &Operation) -> Fallible<End> {
-    let own = OperationPair::new(runner.project(), [operation; 2]);
-    Ok(match replay_pass::replay(runner, &own, Role::B).await? {
-        Ok(_) => End::Invalid,
-        Err(Mismatch { difference, .. }) => End::Expired(format!(
-            "some of its pairs did not run, because {difference}. Turn rate limits off for the check, and lengthen the lifetime of tokens"
-        )),
-    })
+    let (host, first) = (operations.get(Role::A), baseline.starting_with(Role::A));
+    let state = host.recorded().map(|request| request.checkpoint);
+    if let Some(expiry) = expiry::in_run(runner, host, first, Role::A, state).await? {
+        return Ok(Err(End::Expired(expiry)));
+    }
+    Ok(Ok(PairResult::new(baseline)))
 }
 
 /// What an operation and its jobs read and write when it runs against itself.

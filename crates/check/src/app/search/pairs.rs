@@ -14,7 +14,9 @@ use crate::{
         },
         recording::saved_requests::SavedRequest,
         results::{check_result::CheckResult, pair_result::Skip, testbed_facts::TestbedFacts},
-        run::{calibration::Calibration, enqueueing::may_enqueue, runner::Runner},
+        run::{
+            calibration::Calibration, enqueueing::may_enqueue, expiries::Expiry, runner::Runner,
+        },
         search::{
             bottleneck::{self, CpuTicks},
             job::Job,
@@ -203,10 +205,9 @@ impl<'a> Check<'a> {
             }
             (End::Failed(reason), _) => self.result.unchecked.push((operations, reason)),
             (End::Invalid, Some(recording)) => recording.invalid_pairs += 1,
-            (End::Expired(reason), Some(recording)) => {
-                let name = operations.get(Role::B).name.as_deref().unwrap_or_default();
-                if recording.left_out.iter().all(|left_out| left_out.request != name) {
-                    recording.leave_out(name, &reason);
+            (End::Expired(Expiry { request, reason }), Some(recording)) => {
+                if recording.expired.insert(request.clone()) {
+                    recording.leave_out(&request, &reason);
                 }
             }
             (End::Searched, _) | (_, None) => {}

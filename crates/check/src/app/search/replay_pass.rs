@@ -205,6 +205,9 @@ pub(super) async fn replay(
     let recorded = describe(Some(request.status), request.location.as_ref());
     let difference =
         match describe(status, response.and_then(|response| response.location.as_ref())) {
+            own if own == recorded && success::has_effect(&run, role, &runner.ignored) => {
+                "it left out its writes and replied differently when it was sent again".to_owned()
+            }
             own if own == recorded => "it changed nothing when it was sent again".to_owned(),
             own => format!("it got {recorded} in the recording, and {own} when it was sent again"),
         };

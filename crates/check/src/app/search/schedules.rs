@@ -35,6 +35,7 @@ use crate::{
         },
         search::{
             confirmation::{self, Suspect},
+            expiry,
             explorer::{Depth, Explorer},
             runs,
             serial_runs::{self, sample},
@@ -83,6 +84,9 @@ impl Search<'_, '_> {
     pub(super) async fn turn(&mut self, schedules: usize) -> Fallible<bool> {
         let limit = self.result.schedules() + schedules;
         loop {
+            if expiry::known(&self.runners[0], &self.result.baseline.operations).is_some() {
+                *self.phase = Phase::Done;
+            }
             let may_go_on =
                 self.result.schedules() < limit && self.end.is_none_or(|end| Instant::now() < end);
             let is_exhausted = self.remaining() == 0;
@@ -338,6 +342,10 @@ impl Search<'_, '_> {
 
     /// Judges a run, and records what is new and can be confirmed.
     async fn examine(&mut self, run: Run, conditions: &Conditions) -> Fallible<()> {
+        if expiry::in_schedule(&mut self.runners[0], &self.result.baseline, &run).await?.is_some() {
+            return Ok(());
+        }
+
         let mut schedule = ScheduleRuns::new(run, self.result.schedules());
         let PairResult { baseline, findings, progress, suspect, .. } = &mut *self.result;
         progress.has_suspect = true;
@@ -351,6 +359,12 @@ impl Search<'_, '_> {
         }
         *suspect = None;
         progress.has_suspect = false;
+        if let Some(replay) = schedule.replays.last()
+            && expiry::in_schedule(runner, baseline, replay).await?.is_some()
+        {
+            return Ok(());
+        }
+
         let known = self.result.findings.len();
         self.result.add_schedule(&schedule);
         self.announce(known);

@@ -22,7 +22,10 @@ use crate::{
             selection::{REPEAT_SUFFIX, Selected, Selection},
         },
         results::{pair_result::PairResult, recording_summary::LeftOut},
-        run::{actors::Conditions, calibration::Calibration, probe_cache::ProbeCache},
+        run::{
+            actors::Conditions, calibration::Calibration, expiries::Expiries,
+            probe_cache::ProbeCache,
+        },
         search::{
             pairs::{Check, OUT_OF_TIME, Placement},
             replay_pass,
@@ -153,6 +156,7 @@ impl<'a> Check<'a> {
         self.runners[0].testbed.gate().set_rewrite(None);
         self.runners[0].testbed.commands.hooks = None;
         self.runners[0].probes = ProbeCache::default();
+        self.runners[0].expiries = Expiries::default();
         self.runners[0].testbed.recover().await?;
         self.context.files.borrow_mut().reload_project()?;
         let mut failed = Vec::new();
