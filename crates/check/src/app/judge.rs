@@ -13,6 +13,7 @@ pub(crate) mod gap;
 pub(crate) mod graph;
 pub(crate) mod harm;
 pub(crate) mod impact;
+pub(crate) mod independence;
 pub(crate) mod judgement;
 pub(crate) mod observation;
 pub(crate) mod outcome;

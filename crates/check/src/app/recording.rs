@@ -8,6 +8,7 @@ mod queue;
 pub(crate) mod recorder;
 mod relayed_request;
 mod request_fields;
+pub(crate) mod request_pairs;
 mod routes;
 pub(crate) mod row_use;
 pub(crate) mod saved_requests;

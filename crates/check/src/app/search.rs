@@ -19,4 +19,5 @@ mod serial_runs;
 mod source_probe;
 mod status;
 mod sweep;
+mod sweep_plan;
 mod turns;

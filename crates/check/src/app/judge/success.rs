@@ -130,6 +130,23 @@ pub(crate) fn is_replayed(
         && !refusal::deviates(&request.behavior, run, role, ignored)
 }
 
+/// Whether a request that does not replay in another one's state does other work there: a toggle
+/// goes the other way, or a request that was refused is accepted.
+pub(crate) fn does_other_work(
+    request: &RecordedRequest,
+    run: &History,
+    role: Role,
+    ignored: &Ignored,
+) -> bool {
+    let is_accepted = !request.is_refused && Success::NoError.is_met(run, role);
+    let [own, recorded] = [&refusal::writes(run, role, ignored), &request.behavior.writes];
+    let has_new_write = own.keys().any(|name| !recorded.contains_key(name));
+    // A refusal may still add to an audit log.
+    let has_real_write = !request.needs_earlier_state
+        && (own.len() == recorded.len() || own.values().any(|it| !it.is_blind));
+    is_accepted && has_effect(run, role, ignored) && (has_new_write || has_real_write)
+}
+
 fn meets(SuccessRule { status, location, body }: &SuccessRule, response: &Exchange) -> bool {
     let has_location = |pattern: &String| {
         let own = response.location.as_deref().map(path_and_query).unwrap_or_default();

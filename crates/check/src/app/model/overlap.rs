@@ -149,11 +149,10 @@ fn of_keys(one: &Step, other: &Step) -> Overlap {
     let keys = |step: &Step| -> BTreeSet<KeyId> {
         step.statement.keys.iter().map(|key| (step.database, key.clone())).collect()
     };
-    let lists_keys =
-        one.statement.commands.iter().any(|(name, _)| name == "KEYS" || name == "SCAN");
+
     match keys(other) {
         written if !written.is_disjoint(&keys(one)) => Overlap::Certain,
-        written if lists_keys && !written.is_empty() => Overlap::Possible,
+        written if one.statement.lists_keys() && !written.is_empty() => Overlap::Possible,
         _ => Overlap::None,
     }
 }

@@ -206,6 +206,10 @@ pub struct CheckAppArgs {
     #[arg(long, hide = true, value_name = "FILE", conflicts_with = "db_server")]
     pub(crate) save_runs: Option<PathBuf>,
 
+    /// Search every pair of a recording, for Locklab's own tests of its selection
+    #[arg(long, hide = true)]
+    pub(crate) every_pair: bool,
+
     #[arg(hide = true, value_name = "COMMAND", value_parser = missing_separator)]
     _command_without_separator: Vec<String>,
 

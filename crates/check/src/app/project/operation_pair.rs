@@ -20,11 +20,19 @@ pub(crate) struct OperationPair<'a> {
     pub has_workers: bool,
     /// Whether B repeats A's operation, as a client does that got no answer.
     pub is_retry: bool,
+    /// Whether nothing points to a common row, so that the serial runs may end its search.
+    pub is_unlikely: bool,
 }
 
 impl<'a> OperationPair<'a> {
     pub(crate) fn new(project: &'a Project, operations: [&'a Operation; 2]) -> Self {
-        Self { project, operations, has_workers: project.worker.is_some(), is_retry: false }
+        Self {
+            project,
+            operations,
+            has_workers: project.worker.is_some(),
+            is_retry: false,
+            is_unlikely: false,
+        }
     }
 
     pub(crate) fn retry(project: &'a Project, operation: &'a Operation) -> Self {

@@ -25,7 +25,7 @@ pub(crate) struct RecordedRequest {
     pub uri: Uri,
     pub headers: HeaderMap,
     pub body: Bytes,
-    /// The state right before it.
+    /// The state right before it. With `needs_earlier_state`, the latest one that it may run in.
     pub checkpoint: CheckpointId,
     /// Whether it looks like a static file, or seems to write only a session or a rate limit.
     pub is_incidental: bool,
@@ -35,6 +35,8 @@ pub(crate) struct RecordedRequest {
     pub may_be_reset: bool,
     /// Whether its runs keep only the digests of long values, to save memory.
     pub keeps_digests: bool,
+    /// Whether it did no work in the recording, and so runs only in the state of an earlier request.
+    pub needs_earlier_state: bool,
     pub status: u16,
     /// By its status, or by the errors in its body.
     pub is_refused: bool,
@@ -54,6 +56,11 @@ impl RecordedRequest {
     /// Whether a check needs it for a verdict. Any other request is a gap if it is not reached.
     pub(crate) fn is_primary(&self) -> bool {
         !self.is_incidental && !self.is_repeat && !self.may_be_reset
+    }
+
+    pub(crate) fn is_same(&self, other: &Self) -> bool {
+        (&self.method, &self.uri, &self.headers, &self.body)
+            == (&other.method, &other.uri, &other.headers, &other.body)
     }
 
     pub(crate) fn line(&self) -> String {

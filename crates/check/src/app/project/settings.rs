@@ -37,6 +37,7 @@ pub(crate) struct RecordingSettings {
     pub client: Option<Vec<OsString>>,
     pub port: Option<u16>,
     pub is_lockstep: bool,
+    pub checks_every_pair: bool,
     /// The routes to check, or else none.
     pub only: Vec<String>,
     /// Whether `locklab.toml` has operations, which a recording does not check.
@@ -261,6 +262,7 @@ fn sources(args: &CheckAppArgs, secrets: &Secrets) -> Result<Sources, String> {
             client,
             port: args.record_port,
             is_lockstep: args.lockstep,
+            checks_every_pair: args.every_pair,
             only,
             skips_operations: !operations.is_empty(),
             secrets: secrets.clone(),

@@ -17,12 +17,7 @@ use crate::app::{
         secrets::Secrets,
         settings::RecordingSettings,
     },
-    recording::{
-        fixtures::Replacement,
-        routes::Routes,
-        row_use::{self, RowUse, SharingPair},
-        variants,
-    },
+    recording::{fixtures::Replacement, routes::Routes, row_use::RowUse, variants},
     results::recording_summary::RecordingSummary,
     run::calibration::Calibration,
     waits,
@@ -97,6 +92,7 @@ impl Observed {
     /// A job, or a response that is still open, may write what the request's own steps do not show.
     pub(super) fn note_later_work(&mut self, has_job: bool, has_ended: bool) {
         self.has_job = has_job;
+        self.row_use.has_hidden_use |= has_job;
         if (has_job || !has_ended) && !self.request.method.is_safe() {
             self.writes = true;
             self.request.is_incidental = false;
@@ -112,19 +108,27 @@ pub(crate) struct Selected {
     pub partner: Option<RecordedRequest>,
     pub calibration: Calibration,
     pub tables: WrittenTables,
-    signature: Signature,
+    pub(super) signature: Signature,
     traits: Vec<String>,
     replacement: Option<Replacement>,
     large_write: usize,
-    row_use: RowUse,
+    pub(super) row_use: RowUse,
 }
 
 /// A route, and a hash of the statements before the response.
-type Signature = (String, u64);
+pub(super) type Signature = (String, u64);
+
+/// A request that was refused, or changed nothing. It may write in the state before an earlier one.
+pub(crate) struct Refused {
+    pub request: RecordedRequest,
+    pub(super) row_use: RowUse,
+    signature: Signature,
+}
 
 #[derive(Default)]
 pub(crate) struct Selection {
     pub selected: Vec<Selected>,
+    pub refused: Vec<Refused>,
     pub summary: RecordingSummary,
     /// The first response with a status of 500 or more, and the application's output.
     pub server_error: Option<String>,
@@ -185,12 +189,64 @@ impl Selection {
         let signature = self.signature(&observed.request, &observed.run.steps);
         self.bound_rows(&signature, &mut observed);
         let is_selected = self.consider(signature.clone(), &mut observed, &settings.only);
-        settings.add_secrets(&observed.request, is_selected);
+        let is_kept = self.keep_refused(&signature, &observed, &settings.only);
+        settings.add_secrets(&observed.request, is_selected || is_kept);
         is_selected.then(|| {
             let replaced = self.remove_repeat(&signature, &observed.request);
             observed.request.checkpoint = keep_checkpoint(replaced);
             self.add(signature, observed, &settings.secrets)
         })
+    }
+
+    /// Keeps the first and the last refused request of each kind. Returns whether this is one.
+    fn keep_refused(
+        &mut self,
+        signature: &Signature,
+        observed: &Observed,
+        only: &[String],
+    ) -> bool {
+        let Observed { request, run, problem, row_use, .. } = observed;
+        let may_be_refused =
+            !request.method.is_safe() && (request.is_refused || request.is_incidental);
+        let is_replayable = !run.steps.is_empty() && problem.is_none() && is_wanted(request, only);
+        // A request that has worked is checked against itself.
+        let worked = self
+            .selected
+            .iter()
+            .map(|it| &it.request)
+            .filter(|it| !it.is_refused && !it.is_incidental);
+        let is_known =
+            worked.chain(self.refused.iter().map(|it| &it.request)).any(|it| it.is_same(request));
+        let latest = self.selected.last().filter(|_| may_be_refused && is_replayable && !is_known);
+        let Some(checkpoint) = latest.map(|it| it.request.checkpoint) else { return false };
+
+        let mut alike =
+            (0..self.refused.len()).filter(|index| self.refused[*index].signature == *signature);
+        if let Some(merged) = alike.nth(1) {
+            self.body_bytes -= self.refused.remove(merged).request.body.len();
+        }
+        if self.refused.len() == SELECTED_MAX {
+            self.summary.leave_out(
+                "other refused requests",
+                "a recording keeps only so many. Select some with --only",
+            );
+            return false;
+        }
+        self.body_bytes += request.body.len();
+        let request = RecordedRequest {
+            checkpoint,
+            needs_earlier_state: true,
+            is_refused: false,
+            is_incidental: false,
+            is_repeat: false,
+            ..request.clone()
+        };
+        self.refused.push(Refused {
+            request,
+            row_use: row_use.clone(),
+            signature: signature.clone(),
+        });
+        true
     }
 
     /// Bounds the memory that the rows of all selected requests take.
@@ -250,8 +306,7 @@ impl Selection {
         request.former_route = self.routes.former(request, &run.steps);
         self.routes.learn(request, &run.state.changes);
         let is_prompt = !*has_job && linger.is_zero();
-        let is_wanted = only.is_empty()
-            || only.iter().any(|name| has_route(request, name.split(" [").next().unwrap_or(name)));
+        let is_wanted = is_wanted(request, only);
         if !*writes {
             let has_room = self.effectless_routes.len() < LEFT_OUT_MAX;
             if is_wanted && has_room && !request.method.is_safe() && !request.is_refused {
@@ -272,7 +327,7 @@ impl Selection {
         if !is_wanted {
             self.summary.filtered += 1;
             self.signatures.insert(signature, is_prompt);
-        } else if let Some(reason) = problem.take().or(is_full) {
+        } else if let Some(reason) = problem.clone().or(is_full) {
             let name = if self.summary.left_out.len() < LEFT_OUT_MAX {
                 &request.route
             } else {
@@ -407,31 +462,6 @@ impl Selection {
         });
     }
 
-    /// The pairs of different requests, as indexes in the order of the recording: the first and the last
-    /// of a kind, and then those that share a row.
-    pub(crate) fn pairs(&self) -> Vec<SharingPair> {
-        let request = |index: usize| &self.selected[index].request;
-        let (repeats, firsts): (Vec<usize>, Vec<usize>) =
-            (0..self.selected.len()).partition(|index| request(*index).is_repeat);
-        let with_first =
-            |last: usize| [self.alike(&self.selected[last].signature, request(last))[0], last];
-        let differ = |pair: &[usize; 2]| {
-            let [one, other] = pair.map(request);
-            (&one.uri, &one.headers, &one.body) != (&other.uri, &other.headers, &other.body)
-        };
-        let uses = Vec::from_iter(firsts.iter().map(|index| &self.selected[*index].row_use));
-        let sharing = row_use::pairs(&uses)
-            .into_iter()
-            .map(|pair| SharingPair { indexes: pair.indexes.map(|index| firsts[index]), ..pair });
-        let alike = repeats.into_iter().map(with_first).filter(differ);
-        let pairs =
-            alike.map(|indexes| SharingPair { indexes, may_form_cycle: true }).chain(sharing);
-        // A run would only show that a reset destroys the work of the other request.
-        pairs
-            .filter(|pair| pair.indexes.iter().all(|index| !request(*index).may_be_reset))
-            .collect()
-    }
-
     /// How many of the selected requests are checked first.
     pub(crate) fn primary_count(&self) -> usize {
         self.selected.iter().filter(|selected| selected.request.is_primary()).count()
@@ -468,10 +498,15 @@ fn large_write(run: &History) -> usize {
     if size < LARGE_WRITE { 0 } else { size }
 }
 
+fn is_wanted(request: &RecordedRequest, only: &[String]) -> bool {
+    only.is_empty()
+        || only.iter().any(|name| has_route(request, name.split(" [").next().unwrap_or(name)))
+}
+
 /// Whether a value of `--only` is the route of a request, its former route, or its procedure. Former
 /// names may end in a number.
 fn has_route(request: &RecordedRequest, name: &str) -> bool {
-    let route = name.trim_end_matches(REPEAT_SUFFIX).split(" #").next();
+    let route = name.split(" (").next().unwrap_or(name).split(" #").next();
     [Some(&*request.route), Some(&*request.former_route), request.route.split(' ').nth(2)]
         .contains(&route)
 }

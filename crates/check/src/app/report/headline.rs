@@ -54,9 +54,13 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         pairs.push(without_runs(operations, Conclusion::Inconclusive, reason));
     }
     let independent = check.independent.iter();
-    pairs.extend(independent.map(|operations| {
-        without_runs(operations, Conclusion::Skipped, "neither writes what the other one uses")
-    }));
+    let reason = match check.recording {
+        Some(_) => "neither notices the other in the serial runs",
+        None => "neither writes what the other one uses",
+    };
+    pairs.extend(
+        independent.map(|operations| without_runs(operations, Conclusion::Skipped, reason)),
+    );
     let failure = check.recording.as_ref().and_then(|recording| recording.failure.clone());
     // A suspect is shown even if its pair has another reason, or a failure.
     let is_shown = |text: &String| doubts(&pairs).iter().any(|doubt| doubt.contains(text));

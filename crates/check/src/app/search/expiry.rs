@@ -85,7 +85,8 @@ pub(super) async fn check(
     runner: &mut Runner<'_>,
     operation: &Operation,
 ) -> Fallible<Option<Expiry>> {
-    let Some((recorded, request)) = operation.recorded().zip(operation.name.clone()) else {
+    let recorded = operation.recorded().filter(|request| !request.needs_earlier_state);
+    let Some((recorded, request)) = recorded.zip(operation.name.clone()) else {
         return Ok(None);
     };
     let own = OperationPair::new(runner.project(), [operation; 2]);

@@ -6,13 +6,16 @@ use futures_util::future::try_join_all;
 
 use crate::{
     app::{
-        judge::{baseline::Baseline, success},
+        judge::{baseline::Baseline, independence, outcome::Run, success},
         model::{
             ids::Role,
             overlap,
             statement::{footprint::Footprint, parsed::Label},
+            step::Step,
         },
-        project::operation_pair::OperationPair,
+        project::{
+            ignored_data::Ignored, operation_pair::OperationPair, recorded_request::RecordedRequest,
+        },
         results::pair_result::{PairResult, Skip},
         run::{actors::Conditions, calibration::Calibration, expiries::Expiry, runner::Runner},
         search::{expiry, runs, serial_runs},
@@ -23,7 +26,7 @@ use crate::{
 /// Why a pair gets no further turn.
 pub(super) enum End {
     Searched,
-    /// Neither operation writes what the other one uses.
+    /// Neither operation writes what the other one uses, or notices the other in the serial runs.
     Independent,
     /// B's request is refused in the state of A's.
     Invalid,
@@ -81,16 +84,14 @@ pub(super) async fn measure<'a>(
             runner.run_under(operations, &operations.alone(Role::A), &warm_up).await?;
             runner.testbed.gate().forget_idle_statements();
         }
+        let must_watch = mem::take(&mut runner.calibration.must_watch);
         if !operations.has_one_operation() {
-            let run = runner.run(operations, &operations.alone(Role::B)).await?;
-            if !success::is_replayed(visitor, &run, Role::B, &runner.ignored) {
-                let expiry =
-                    expiry::in_run(runner, operations.get(Role::B), &run, Role::B, None).await?;
-                return Ok(Err(expiry.map_or(End::Invalid, End::Expired)));
+            match measure_visit(runner, operations, visitor).await? {
+                Ok(baseline) => known = baseline,
+                Err(end) => return Ok(Err(end)),
             }
-        }
-        if !mem::take(&mut runner.calibration.must_watch) || !operations.has_one_operation() {
-            known = serial_runs::measure_known(runner, operations.clone(), [true; 2]).await?;
+        } else if !must_watch {
+            known = serial_runs::measure_known(runner, operations.clone(), [true; 2], None).await?;
         }
     } else if let [first, second] = profiles {
         if context.project.invariants.is_empty()
@@ -107,6 +108,7 @@ pub(super) async fn measure<'a>(
             runner,
             operations.clone(),
             [first.succeeds[0], second.succeeds[1]],
+            None,
         )
         .await?;
         if let Some(baseline) = &mut known {
@@ -135,7 +137,41 @@ pub(super) async fn measure<'a>(
     if let Some(expiry) = expiry::in_run(runner, host, first, Role::A, state).await? {
         return Ok(Err(End::Expired(expiry)));
     }
+    if operations.is_unlikely && independence::is_shown(&baseline) {
+        return Ok(Err(End::Independent));
+    }
     Ok(Ok(PairResult::new(baseline)))
+}
+
+/// The serial runs of two recorded requests, if B's, the `visitor`, works in the state of A's.
+async fn measure_visit<'a>(
+    runner: &mut Runner<'a>,
+    operations: &OperationPair<'a>,
+    visitor: &RecordedRequest,
+) -> Fallible<Result<Option<Baseline<'a>>, End>> {
+    let b_first = runs::initial(runner, operations, &operations.starting_with(Role::B)).await?;
+    let is_valid = works(visitor, &b_first, &runner.ignored);
+
+    // Its refusal says nothing about this state if it is refused in its own too.
+    let state = operations.get(Role::A).recorded().filter(|_| is_valid).map(|host| host.checkpoint);
+    if let Some(expiry) =
+        expiry::in_run(runner, operations.get(Role::B), &b_first, Role::B, state).await?
+    {
+        return Ok(Err(End::Expired(expiry)));
+    }
+    if !is_valid {
+        return Ok(Err(End::Invalid));
+    }
+    serial_runs::measure_known(runner, operations.clone(), [true; 2], Some(b_first)).await.map(Ok)
+}
+
+/// Whether B's request has done work in this run, even if not the recorded one.
+fn works(request: &RecordedRequest, run: &Run, ignored: &Ignored) -> bool {
+    let is_replayed =
+        !request.needs_earlier_state && success::is_replayed(request, run, Role::B, ignored);
+    // A job in the run may be that of A.
+    is_replayed && run.steps_of(Role::B).any(Step::has_effect)
+        || success::does_other_work(request, run, Role::B, ignored)
 }
 
 /// What an operation and its jobs read and write when it runs against itself.

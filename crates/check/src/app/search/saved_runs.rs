@@ -21,7 +21,7 @@ use crate::{
             recording_summary::RecordingSummary,
             testbed_facts::TestbedFacts,
         },
-        search::sweep,
+        search::sweep_plan,
     },
     engine::inconclusive::Fallible,
 };
@@ -113,16 +113,16 @@ impl SavedResult {
         }
         let selection = saved_requests::select(mem::take(&mut self.requests), settings, &ignored)
             .map_err(serde_json::Error::custom)?;
-        project.set_operations(sweep::operations(&selection));
+        project.set_operations(sweep_plan::operations(&selection));
 
         // A request that is selected only now is taken to replay, so that the plan shows it.
         let replays = |name: &String| {
             saved.checked.contains(name) || saved.left_out.iter().all(|it| it.request != *name)
         };
         let names = || selection.selected.iter().map(|selected| &selected.name);
-        let plan = sweep::plan(project, &selection, &Vec::from_iter(names().map(replays)));
+        let plan = sweep_plan::pairs(project, &selection, &Vec::from_iter(names().map(replays)));
         let is_planned = |(names, _): &SavedOperations| {
-            plan.iter().any(|(operations, ..)| operations.names() == *names)
+            plan.iter().any(|pair| pair.operations.names() == *names)
         };
         self.pairs.retain(|pair| is_planned(&pair.operations));
         self.unchecked.retain(|(operations, _)| is_planned(operations));
@@ -131,7 +131,7 @@ impl SavedResult {
         let RecordingSummary { requests, writing, merged, filtered, .. } = selection.summary;
         self.recording =
             Some(RecordingSummary { requests, writing, merged, filtered, checked, ..saved });
-        Ok(plan.iter().map(|(operations, ..)| operations.name()).collect())
+        Ok(plan.iter().map(|pair| pair.operations.name()).collect())
     }
 
     /// Parses, observes, judges and diagnoses the runs, as the check that made them did.

@@ -69,15 +69,19 @@ pub(super) async fn measure<'a>(
 }
 
 /// Measures operations that the runner is calibrated for. `None` unless each ends as `succeeds`
-/// says when it runs first.
+/// says when it runs first. `b_first` is that order, if it has run already.
 pub(super) async fn measure_known<'a>(
     runner: &mut Runner<'_>,
     operations: OperationPair<'a>,
     succeeds: [bool; 2],
+    mut b_first: Option<Run>,
 ) -> Fallible<Option<Baseline<'a>>> {
     let mut serial = Vec::new();
     for (first, succeeds) in Role::OPERATIONS.into_iter().zip(succeeds) {
-        let run = runs::initial(runner, &operations, &operations.starting_with(first)).await?;
+        let run = match b_first.take_if(|_| first == Role::B) {
+            Some(run) => run,
+            None => runs::initial(runner, &operations, &operations.starting_with(first)).await?,
+        };
         if run.outcome.succeeded.contains(&first) != succeeds {
             return Ok(None);
         }

@@ -1,5 +1,4 @@
-//! Records an application, and makes the pairs of its requests: each against itself, then those of
-//! the two buyers, then different requests that share a row.
+//! Records an application, and adds the pairs of its requests to the search.
 
 use std::net::SocketAddr;
 
@@ -10,25 +9,19 @@ use crate::{
     app::{
         model::ids::Role,
         project::{
-            operation::{Action, Operation, SuccessRule},
-            operation_pair::OperationPair,
-            recorded_request::RecordedRequest,
-            settings::{Project, RecordingSettings},
+            operation::Operation, operation_pair::OperationPair, settings::RecordingSettings,
         },
         proxy::public_relay::PublicRelay,
         recording::{
             recorder,
-            row_use::SharingPair,
-            selection::{REPEAT_SUFFIX, Selected, Selection},
+            selection::{Selected, Selection},
         },
         results::{pair_result::PairResult, recording_summary::LeftOut},
-        run::{
-            actors::Conditions, calibration::Calibration, expiries::Expiries,
-            probe_cache::ProbeCache,
-        },
+        run::{actors::Conditions, expiries::Expiries, probe_cache::ProbeCache},
         search::{
             pairs::{Check, OUT_OF_TIME, Placement},
             replay_pass,
+            sweep_plan::{self, PlannedPair},
         },
     },
     engine::{
@@ -37,14 +30,8 @@ use crate::{
     },
 };
 
-/// The round in which different requests get their first turn. By then, each request has run its
-/// six most suspicious schedules against itself.
-const SHARED_ROW_ROUND: usize = 2;
-/// Likewise if only one of the two writes what the other uses.
-const ONE_WAY_ROUND: usize = 4;
-/// Likewise for the requests that seem to write only in passing.
-const INCIDENTAL_ROUND: usize = 6;
-
+/// Further pairs are a gap.
+const PAIRS_MAX: usize = 10_000;
 const STALE_VIEW: &str = "this materialized view was out of date before some requests, and their checks saw it refreshed. Let only the setup refresh it";
 const ONLY_INCIDENTAL: &str = "the recorded requests seem to have changed only sessions, so the client may not have logged in. If these are the requests to check, select them with --only";
 
@@ -86,12 +73,16 @@ impl<'a> Check<'a> {
                 "{count} of them write only to {table}. If that is a cache or a log, --ignore {table} leaves more time for the others."
             ));
         }
-        let operations = context.project.set_operations(operations(&selection));
+        let operations = context.project.set_operations(sweep_plan::operations(&selection));
         let replays =
             context.within_time(Box::pin(self.replay_requests(operations, &mut selection))).await;
         let replays =
             replays.unwrap_or_else(|| inconclusive(with_failure(OUT_OF_TIME, &selection)))?;
-        for (operations, round, calibration) in plan(context.project, &selection, &replays) {
+        let mut plan = sweep_plan::pairs(context.project, &selection, &replays);
+        selection.summary.unreached_pairs = plan.split_off(plan.len().min(PAIRS_MAX)).len();
+        for PlannedPair { operations, round, requests } in plan {
+            let [one, other] = requests.map(|index| &selection.selected[index].calibration);
+            let calibration = one.clone().with(other);
             self.turns.add(operations, round, Some(calibration));
         }
         let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
@@ -190,69 +181,6 @@ impl<'a> Check<'a> {
         self.context.restart_clock();
         Ok(())
     }
-}
-
-/// The pairs to check, each with the round of its first turn. `replays` says which requests replay.
-pub(super) fn plan<'a>(
-    project: &'a Project,
-    selection: &Selection,
-    replays: &[bool],
-) -> Vec<(OperationPair<'a>, usize, Calibration)> {
-    let operations = |pair: [usize; 2]| {
-        OperationPair::new(project, pair.map(|index| &project.operations()[index]))
-    };
-    let calibration = |index: usize| selection.selected[index].calibration.clone();
-    let mut indexes: Vec<usize> = (0..replays.len()).filter(|index| replays[*index]).collect();
-    // A `GET` that writes mostly does so in passing.
-    indexes.sort_by_key(|index| selection.selected[*index].request.method.is_safe());
-    let mut pairs = Vec::from_iter(
-        indexes.into_iter().map(|index| (operations([index; 2]), 0, calibration(index))),
-    );
-    let with_partner =
-        (0..replays.len()).filter(|index| selection.selected[*index].partner.is_some());
-    for (index, partner) in with_partner.zip(replays.len()..).filter(|(index, _)| replays[*index]) {
-        pairs.push((operations([index, partner]), 0, calibration(index)));
-    }
-    // Both run in the state before the first of the two.
-    for SharingPair { indexes: [earlier, later], may_form_cycle } in selection.pairs() {
-        if !replays[earlier] || !replays[later] {
-            continue;
-        }
-        let round = if may_form_cycle { SHARED_ROW_ROUND } else { ONE_WAY_ROUND };
-        for pair in [[later, earlier], [earlier, later]] {
-            let calibration = calibration(earlier).with(&calibration(later));
-            pairs.push((operations(pair), round, calibration));
-        }
-    }
-    for (operations, round, _) in &mut pairs {
-        for request in operations.iter().filter_map(|(_, operation)| operation.recorded()) {
-            if request.is_incidental || request.may_be_reset {
-                *round = INCIDENTAL_ROUND;
-            } else if request.is_repeat {
-                *round = SHARED_ROW_ROUND.max(*round);
-            }
-        }
-    }
-    pairs.sort_by_key(|(_, round, _)| *round);
-    pairs
-}
-
-/// The selected requests in their order, and then those of the second buyer.
-pub(super) fn operations(selection: &Selection) -> Vec<Operation> {
-    let own = selection.selected.iter().map(|selected| (selected.name.clone(), &selected.request));
-    let partners =
-        selection.selected.iter().filter_map(|selected| selected.partner.as_ref()).map(|request| {
-            let suffix = if request.is_repeat { REPEAT_SUFFIX } else { "" };
-            (format!("{}{suffix} of buyer 2", request.route), request)
-        });
-    let operation = |(name, request): (String, &RecordedRequest)| Operation {
-        // A request may change something although it is refused, as a failed login does.
-        success: request
-            .is_refused
-            .then(|| SuccessRule { status: Some(request.status), ..SuccessRule::default() }),
-        ..Operation::new(Some(name), Action::Recorded(Box::new(request.clone())))
-    };
-    own.chain(partners).map(operation).collect()
 }
 
 fn explain_empty(selection: &Selection, settings: &RecordingSettings) -> String {

@@ -19,6 +19,10 @@ impl AccessSet {
         }
     }
 
+    pub(crate) fn resources(&self) -> impl Iterator<Item = &String> {
+        self.0.keys()
+    }
+
     pub(crate) fn is_empty(&self) -> bool {
         self.0.is_empty()
     }

@@ -434,6 +434,10 @@ impl Statement {
         self.commands.iter().any(|(name, _)| redis_command::is_script(name))
     }
 
+    pub(crate) fn lists_keys(&self) -> bool {
+        self.commands.iter().any(|(name, _)| name == "KEYS" || name == "SCAN")
+    }
+
     pub(crate) fn is_redis_transaction(&self) -> bool {
         matches!(&self.source, Some(Source::Redis(command)) if command.name == "EXEC")
     }
