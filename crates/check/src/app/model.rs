@@ -12,6 +12,7 @@ pub(crate) mod history;
 pub(crate) mod ids;
 pub(crate) mod login;
 pub(crate) mod multipart;
+pub(crate) mod new_ids;
 pub(crate) mod overlap;
 pub(crate) mod plan;
 pub(crate) mod redis_key;

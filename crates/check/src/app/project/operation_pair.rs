@@ -22,6 +22,8 @@ pub(crate) struct OperationPair<'a> {
     pub is_retry: bool,
     /// Whether nothing points to a common row, so that the serial runs may end its search.
     pub is_unlikely: bool,
+    /// Whether B needs a row that A creates. It then races only A's job, and gets the id of that row.
+    pub follows_job: bool,
 }
 
 impl<'a> OperationPair<'a> {
@@ -32,6 +34,7 @@ impl<'a> OperationPair<'a> {
             has_workers: project.worker.is_some(),
             is_retry: false,
             is_unlikely: false,
+            follows_job: false,
         }
     }
 

@@ -1,13 +1,18 @@
 //! A request that a client has made, with the state and the response that it had.
 
-use std::fmt;
+use std::{collections::BTreeSet, fmt};
 
 use http_body_util::Full;
 use hyper::{HeaderMap, Method, Request, Uri, body::Bytes, header};
 use tokio::time::Instant;
 
 use crate::{
-    app::model::{behavior::Behavior, word_lists},
+    app::model::{
+        behavior::Behavior,
+        new_ids::{self, NewId},
+        table::Change,
+        word_lists,
+    },
     engine::text::shorten,
 };
 
@@ -42,6 +47,10 @@ pub(crate) struct RecordedRequest {
     pub is_refused: bool,
     pub location: Option<String>,
     pub behavior: Behavior,
+    /// The tables that its statements name.
+    pub tables: BTreeSet<String>,
+    /// Present if it has enqueued a job.
+    pub new_ids: Option<Vec<NewId>>,
     pub recorded_at: Option<Instant>,
 }
 
@@ -65,6 +74,26 @@ impl RecordedRequest {
 
     pub(crate) fn line(&self) -> String {
         shorten(&format!("{} {}", self.method, self.uri), 200)
+    }
+
+    /// This request for the rows that `creator` has now made, in place of its recorded ones.
+    pub(crate) fn with_new_ids(&self, creator: &Self, changes: &[Change]) -> Self {
+        let recorded = Vec::from_iter(
+            creator.new_ids.iter().flatten().filter(|id| self.tables.contains(&id.table)),
+        );
+        let present = new_ids::of(changes);
+        let mut request = self.clone();
+        if let Ok(uri) = new_ids::replace(&self.uri.to_string(), &recorded, &present).parse() {
+            request.uri = uri;
+        }
+        // If the URL has the id, an equal number in the body is mostly something else.
+        if let Some(body) =
+            str::from_utf8(&self.body).ok().filter(|it| !it.is_empty() && request.uri == self.uri)
+        {
+            request.body = new_ids::replace(body, &recorded, &present).into();
+            request.headers.insert(header::CONTENT_LENGTH, request.body.len().into());
+        }
+        request
     }
 
     /// The same request again. A body that came in chunks is sent whole.

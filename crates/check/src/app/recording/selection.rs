@@ -10,7 +10,9 @@ use tokio::time::{Duration, Instant};
 
 use crate::app::{
     judge::{refusal, success},
-    model::{history::History, ids::Role, statement::parsed::Label, step::Step, table::Change},
+    model::{
+        history::History, ids::Role, new_ids, statement::parsed::Label, step::Step, table::Change,
+    },
     project::{
         ignored_data::Ignored,
         recorded_request::{self, CheckpointId, RecordedRequest},
@@ -78,6 +80,7 @@ impl Observed {
             request.behavior = refusal::behavior(&run, Role::A, ignored);
         }
         request.recorded_at = responded_at;
+        request.tables = run.steps.iter().flat_map(|step| step.statement.tables.clone()).collect();
         Self {
             writes,
             problem: None,
@@ -92,6 +95,7 @@ impl Observed {
     /// A job, or a response that is still open, may write what the request's own steps do not show.
     pub(super) fn note_later_work(&mut self, has_job: bool, has_ended: bool) {
         self.has_job = has_job;
+        self.request.new_ids = has_job.then(|| new_ids::of(&self.run.state.changes));
         self.row_use.has_hidden_use |= has_job;
         if (has_job || !has_ended) && !self.request.method.is_safe() {
             self.writes = true;

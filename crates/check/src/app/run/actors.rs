@@ -27,7 +27,7 @@ use crate::{
             statement::{parsed::Label, sql_facts::Kind},
             step::{Stage, Step, StepIndex, Tampering},
         },
-        project::operation_pair::OperationPair,
+        project::{operation::Action, operation_pair::OperationPair},
         proxy::gate::Traffic,
         run::stack_sampler::StackSampler,
         testbed::{commands::Identity, servers::Testbed},
@@ -156,20 +156,20 @@ impl<'a, 'b> Actors<'a, 'b> {
         };
         // Otherwise the second program would boot while the first holds a lease.
         let boots = !plan.pauses.is_empty() && actors.testbed.commands.project.serve.is_none();
-        if boots || conditions.pace == Pace::BackToBack {
+        if boots || conditions.pace == Pace::BackToBack && !operations.follows_job {
             let mut states = plan.slots().filter(|slot| slot.is_operation());
-            states.try_for_each(|slot| actors.launch(slot))?;
+            states.try_for_each(|slot| actors.launch(slot, None))?;
         }
         Ok(actors)
     }
 
-    fn launch(&mut self, slot: Slot) -> Fallible<()> {
-        let operation = self.operations.get(slot.role());
+    /// `action` replaces that of the slot's operation.
+    fn launch(&mut self, slot: Slot, action: Option<&Action>) -> Fallible<()> {
+        let action = action.unwrap_or(&self.operations.get(slot.role()).action);
         self.testbed.gate().schedule(slot);
         let Testbed { commands, addresses, .. } = &*self.testbed;
         let identity = &self.identities[&slot.role()];
-        let execution =
-            Execution::start(commands, &operation.action, identity, slot, addresses[&slot].app)?;
+        let execution = Execution::start(commands, action, identity, slot, addresses[&slot].app)?;
         self.states[slot].execution = Some(execution);
         Ok(())
     }
@@ -192,9 +192,22 @@ impl<'a, 'b> Actors<'a, 'b> {
             {
                 self.expire_leases().await?;
             }
-            self.launch(slot)?;
+            let action = self.action_for_new_rows(slot).await?;
+            self.launch(slot, action.as_ref())?;
         }
         Ok(true)
+    }
+
+    /// B's request with the ids of the rows that A has created, if it needs those.
+    async fn action_for_new_rows(&mut self, slot: Slot) -> Fallible<Option<Action>> {
+        let is_due =
+            self.operations.follows_job && slot == Slot::B && self.states[Slot::A].ended.is_some();
+        let [creator, request] = Role::OPERATIONS.map(|role| self.operations.get(role).recorded());
+        let Some((creator, request)) = creator.zip(request).filter(|_| is_due) else {
+            return Ok(None);
+        };
+        let changes = self.testbed.changes().await?;
+        Ok(Some(Action::Recorded(Box::new(request.with_new_ids(creator, &changes)))))
     }
 
     /// Waits for the leases in rows to expire, and deletes those in Redis.
@@ -554,7 +567,10 @@ impl System for Actors<'_, '_> {
                 && (self.states[other].ended.is_some()
                     || self.find_step(other, |it| it.stage == Stage::Sent).is_some())
         };
-        let is_uncontended = self.plan.slots().filter(|other| *other != slot).all(is_stuck);
+        // A client can send B only once it has A's response.
+        let awaits_response = self.operations.follows_job && self.states[Slot::A].ended.is_none();
+        let is_uncontended =
+            awaits_response || self.plan.slots().filter(|other| *other != slot).all(is_stuck);
         self.delay(index).await;
         self.sample(slot, index).await;
         self.performed.push(Performed { index, position: Position(actor), is_uncontended });

@@ -160,9 +160,39 @@ async fn measure_visit<'a>(
         return Ok(Err(End::Expired(expiry)));
     }
     if !is_valid {
-        return Ok(Err(End::Invalid));
+        return Ok(measure_job(runner, operations, visitor, b_first)
+            .await?
+            .map(Some)
+            .ok_or(End::Invalid));
     }
     serial_runs::measure_known(runner, operations.clone(), [true; 2], Some(b_first)).await.map(Ok)
+}
+
+/// If B needs the row that A creates, the two cannot race, but A's job and B can.
+async fn measure_job<'a>(
+    runner: &mut Runner<'a>,
+    operations: &OperationPair<'a>,
+    visitor: &RecordedRequest,
+    b_first: Run,
+) -> Fallible<Option<Baseline<'a>>> {
+    let has_earlier_job =
+        |host: &RecordedRequest| host.new_ids.is_some() && host.checkpoint <= visitor.checkpoint;
+    if !operations.get(Role::A).recorded().is_some_and(has_earlier_job) {
+        return Ok(None);
+    }
+
+    let mut operations = operations.clone();
+    operations.follows_job = true;
+    let after_job = runs::initial(runner, &operations, &operations.starting_with(Role::A)).await?;
+    if !works(visitor, &after_job, &runner.ignored) {
+        // The job itself may be why it is refused.
+        let before_job =
+            runs::initial(runner, &operations, &operations.order(&Role::OPERATIONS, 2)).await?;
+        if !works(visitor, &before_job, &runner.ignored) {
+            return Ok(None);
+        }
+    }
+    serial_runs::baseline(runner, operations, vec![after_job, b_first], false).await.map(Some)
 }
 
 /// Whether B's request has done work in this run, even if not the recorded one.

@@ -140,7 +140,8 @@ impl Search<'_, '_> {
             explorer.refund_mirrored();
         }
         baseline.serial.iter().for_each(|run| explorer.observe(&run.traced()));
-        for run in &baseline.serial[..if baseline.operations.is_identical() { 1 } else { 2 }] {
+        let has_one_order = baseline.operations.is_identical() || baseline.operations.follows_job;
+        for run in &baseline.serial[..if has_one_order { 1 } else { 2 }] {
             explorer.branch_from(&run.plan, &pausable(run, &baseline.serial));
         }
         self.result.progress.coverage = explorer.coverage();

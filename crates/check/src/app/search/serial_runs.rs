@@ -93,7 +93,7 @@ pub(super) async fn measure_known<'a>(
 
 /// Adds the runs of one operation that every judgement of this pair needs. Any other order runs
 /// when a schedule calls for it.
-async fn baseline<'a>(
+pub(super) async fn baseline<'a>(
     runner: &mut Runner<'_>,
     operations: OperationPair<'a>,
     serial: Vec<Run>,
