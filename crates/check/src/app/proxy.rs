@@ -34,7 +34,7 @@ use tokio::{
 };
 
 use self::socket::Peer;
-use crate::app::project::stub_reply::StubReply;
+use crate::app::{project::stub_reply::StubReply, proxy::socket_owner::Gates};
 use crate::{
     app::{
         model::{ids::Slot, statement::dialect::Dialect},
@@ -62,8 +62,8 @@ pub(crate) enum Protocol {
     Redis(Option<RedisServer>),
     /// To the application at this address.
     Http(SocketAddr),
-    Stub(Arc<[StubReply]>),
-    Smtp,
+    Stub(Arc<[StubReply]>, Gates),
+    Smtp(Gates),
 }
 
 /// Starts a proxy in `tasks`, and returns its address. `slot` is `None` for the setup.
@@ -81,7 +81,16 @@ pub(crate) async fn start(
         loop {
             let accepted = listener.accept().await;
             while connections.try_join_next().is_some() {}
-            let session = Session::open(gate.clone(), slot);
+            let caller = match (&protocol, &accepted) {
+                (Protocol::Stub(_, gates) | Protocol::Smtp(gates), Ok((_, peer))) => {
+                    gates.owner(peer.port())
+                }
+                _ => None,
+            };
+            let session = match caller {
+                Some((gate, slot)) => Session::open(gate, Some(slot)),
+                None => Session::open(gate.clone(), slot),
+            };
             match accepted {
                 Ok(_) if connections.len() == CONNECTIONS_MAX => {
                     session.gate.record_violation(&format!(
@@ -130,7 +139,7 @@ async fn relay(client: TcpStream, protocol: Protocol, session: &mut Session) -> 
             prerequisites::hint(&[Package::Redis])
         ))),
         Protocol::Http(app) => http::relay(client, app, session).await,
-        Protocol::Stub(replies) => stub::serve(client, &replies, session).await,
-        Protocol::Smtp => smtp::serve(Peer::new(client), session).await,
+        Protocol::Stub(replies, _) => stub::serve(client, &replies, session).await,
+        Protocol::Smtp(_) => smtp::serve(Peer::new(client), session).await,
     }
 }

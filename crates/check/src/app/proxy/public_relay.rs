@@ -116,10 +116,7 @@ impl Route {
     async fn relay(&self, request: Request<Incoming>, port: u16) -> io::Result<RelayedResponse> {
         if self.ended.is_cancelled() {
             let own_app = self.upstreams.iter().find_map(|(gate, apps)| {
-                let owner = Slot::ALL.into_iter().find(|slot| {
-                    let process = gate.borrow().clients[*slot].process;
-                    process.is_some_and(|process| socket_owner::has_socket(process, port))
-                })?;
+                let owner = socket_owner::slot(gate, port)?;
                 Some(apps[usize::from(owner == Slot::B)])
             });
             return match own_app {

@@ -1,10 +1,14 @@
 //! Finds out which of the user's programs has opened a connection on the loopback interface.
 
-use std::fs;
+use std::{fs, sync::Arc};
 
 use nix::unistd::Pid;
+use parking_lot::Mutex;
 
-use crate::engine::process_group;
+use crate::{
+    app::{model::ids::Slot, proxy::gate::Gate},
+    engine::process_group,
+};
 
 /// Whether this process, or one of its descendants, has the socket with this local port. Without
 /// `/proc`, none does.
@@ -35,4 +39,28 @@ pub(crate) fn owners(process: i32, port: u16) -> Vec<Pid> {
             .any(|target| sockets.iter().any(|socket| target.as_os_str() == socket.as_str()))
     });
     processes
+}
+
+/// The gates of all testbeds. An application that has stored the address of a stub in a row may call
+/// that of another slot, or of another testbed.
+#[derive(Clone, Default)]
+pub(crate) struct Gates(Arc<Mutex<Vec<Gate>>>);
+
+impl Gates {
+    pub(crate) fn add(&self, gate: &Gate) {
+        self.0.lock().push(gate.clone());
+    }
+
+    /// The slot whose process has the socket with this local port, and its gate.
+    pub(super) fn owner(&self, port: u16) -> Option<(Gate, Slot)> {
+        self.0.lock().iter().find_map(|gate| Some((gate.clone(), slot(gate, port)?)))
+    }
+}
+
+/// The slot of this gate whose process has the socket with this local port.
+pub(super) fn slot(gate: &Gate, port: u16) -> Option<Slot> {
+    Slot::ALL.into_iter().find(|slot| {
+        let process = gate.borrow().clients[*slot].process;
+        process.is_some_and(|process| has_socket(process, port))
+    })
 }

@@ -170,6 +170,9 @@ impl<'a, 'b> Actors<'a, 'b> {
         let Testbed { commands, addresses, .. } = &*self.testbed;
         let identity = &self.identities[&slot.role()];
         let execution = Execution::start(commands, action, identity, slot, addresses[&slot].app)?;
+        if let Some(process) = execution.process().filter(|_| commands.project.serve.is_none()) {
+            commands.gate.record_start(slot, process.ids().first().copied());
+        }
         self.states[slot].execution = Some(execution);
         Ok(())
     }

@@ -11,6 +11,7 @@ use tokio::time::{self, Instant};
 use crate::{
     app::{
         project::settings::Project,
+        proxy::socket_owner::Gates,
         testbed::{database::external::ExternalServer, files::Files, hooks::Hooks},
     },
     engine::inconclusive::{Fallible, inconclusive},
@@ -24,6 +25,7 @@ pub(crate) struct Context<'a> {
     pub public_address: Option<SocketAddr>,
     /// The folders of `files`.
     pub files: RefCell<Files>,
+    pub gates: Gates,
     hooks: OnceCell<Option<Hooks>>,
     progress: &'a dyn Fn(String),
     notice: &'a dyn Fn(&str),
@@ -48,6 +50,7 @@ impl<'a> Context<'a> {
             external: None,
             public_address: None,
             files: RefCell::default(),
+            gates: Gates::default(),
             hooks: OnceCell::new(),
             progress,
             notice,

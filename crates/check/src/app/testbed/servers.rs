@@ -186,6 +186,7 @@ impl<'a> Testbed<'a> {
             Some(server) => testbed.use_server(server),
             None => testbed.use_new_database().await?,
         }
+        context.gates.add(testbed.gate());
         let at = testbed.listen(None).await?;
         testbed.setup_addresses = Some(at);
         for slot in Slot::ALL {
@@ -250,8 +251,12 @@ impl<'a> Testbed<'a> {
         Ok(Addresses {
             database: start(Protocol::Sql(project.db.dialect())).await?,
             redis: start(Protocol::Redis(redis)).await?,
-            stub: start(Protocol::Stub(Arc::clone(&project.stub_replies))).await?,
-            smtp: start(Protocol::Smtp).await?,
+            stub: start(Protocol::Stub(
+                Arc::clone(&project.stub_replies),
+                self.context.gates.clone(),
+            ))
+            .await?,
+            smtp: start(Protocol::Smtp(self.context.gates.clone())).await?,
             app: reserve_port()?,
         })
     }
