@@ -1,6 +1,6 @@
 //! How a client logs in to the test database.
 
-use std::net::SocketAddr;
+use std::{collections::BTreeSet, net::SocketAddr};
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 
@@ -15,6 +15,8 @@ pub(crate) struct Login {
     pub database: String,
     /// Whether the server is the user's, whose other databases must stay untouched.
     pub is_external: bool,
+    /// The further databases that the setup has created on such a server.
+    pub created: BTreeSet<String>,
 }
 
 impl Login {
@@ -24,6 +26,7 @@ impl Login {
             password: password.to_owned(),
             database: NAME.to_owned(),
             is_external: false,
+            created: BTreeSet::new(),
         }
     }
 

@@ -64,6 +64,12 @@ impl<'a> Check<'a> {
         }
         // One after the other, because the applications may write the same files when they start.
         for _ in 1..context.project.jobs {
+            if runners[0].testbed.has_named_databases() {
+                context.notify(
+                    "Only one job runs, because the setup creates a database on --db-server.",
+                );
+                break;
+            }
             let seed = runners[0].testbed.seed.clone();
             runners.push(Runner::new(Testbed::start(context, seed).await?));
         }

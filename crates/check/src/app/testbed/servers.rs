@@ -214,7 +214,7 @@ impl<'a> Testbed<'a> {
         let Some(server) = &self.context.external else { return Ok(()) };
         self.stores.clear();
         // The setup may create its own databases again. Those of other jobs are still in use.
-        let is_alone = self.context.project.jobs == 1;
+        let is_alone = self.context.project.jobs == 1 || self.has_named_databases();
         if is_alone {
             server.drop_all().await?;
         }
@@ -232,9 +232,13 @@ impl<'a> Testbed<'a> {
     async fn run_setup(&mut self) -> Fallible<()> {
         self.context.files.borrow_mut().begin_setup()?;
         self.commands.temp_folder = self.context.files.borrow().temp_folder();
+        let owned =
+            || self.context.external.as_ref().map(|it| it.guard.owned()).unwrap_or_default();
+        let before = owned();
         if let Some(at) = self.setup_addresses {
             self.commands.run_setup(at, self.context).await?;
         }
+        self.commands.environment.login.created = &owned() - &before;
         self.context.files.borrow_mut().end_setup()
     }
 
@@ -390,6 +394,11 @@ impl<'a> Testbed<'a> {
             .values()
             .flat_map(|at| [at.app, at.database, at.redis, at.smtp, at.stub]);
         addresses.chain(self.relays.values().copied()).map(|address| address.port()).collect()
+    }
+
+    /// Whether its setup has created a database on the user's server, which testbeds would share.
+    pub(crate) fn has_named_databases(&self) -> bool {
+        !self.commands.environment.login.created.is_empty()
     }
 
     pub(crate) fn gate(&self) -> &Gate {

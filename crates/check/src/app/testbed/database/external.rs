@@ -46,7 +46,7 @@ impl ExternalServer {
         }
         let mut forwarder = JoinSet::new();
         let address = isolation::forward(&mut forwarder, 0, (host, port)).await?;
-        let login = Login { user, password, database, is_external: true };
+        let login = Login { user, password, database, is_external: true, ..Login::default() };
         let inventory = inventory(login.url(dialect.into(), address, &login.database), dialect);
         let mut server = Self {
             address,

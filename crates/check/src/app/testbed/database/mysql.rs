@@ -199,7 +199,8 @@ pub(super) struct Mysql {
     server_url: String,
     /// The main database. The log is in another one, whose name is this with `_undo`.
     name: String,
-    is_external: bool,
+    /// The condition on the names of the databases that are compared.
+    scope: String,
     schema: Schema,
 }
 
@@ -209,7 +210,7 @@ pub(super) async fn open(login: &Login, address: SocketAddr) -> Fallible<Mysql> 
         connection,
         server_url: login.url("mysql", address, ""),
         name: login.database.clone(),
-        is_external: login.is_external,
+        scope: scope(login),
         schema: Schema::default(),
     })
 }
@@ -231,8 +232,7 @@ impl Database for Mysql {
     }
 
     fn scoped(&self, query: &str) -> String {
-        let own = format!(" = '{}' ", self.name);
-        query.replace(in_scope!(), if self.is_external { &own } else { NOT_SYSTEM })
+        query.replace(in_scope!(), &self.scope)
     }
 
     fn log(&self) -> String {
@@ -679,6 +679,14 @@ fn literal(column: &Column, value: &Option<String>) -> String {
             format!("_utf8mb4 X'{digits}'")
         }
     }
+}
+
+fn scope(login: &Login) -> String {
+    if !login.is_external {
+        return NOT_SYSTEM.to_owned();
+    }
+    let created = login.created.iter().map(|name| format!(", _utf8mb4 X'{}'", hex::encode(name)));
+    format!(" IN ('{}'{}) ", login.database, String::from_iter(created))
 }
 
 #[cfg(test)]

@@ -251,7 +251,8 @@ pub(super) async fn open(login: &Login, address: SocketAddr) -> Fallible<Vec<(St
     let mut main = connect(&login.database).await?;
     let others = "SELECT datname FROM pg_database \
         WHERE NOT datistemplate AND datname NOT IN ('postgres', current_database()) ORDER BY 1";
-    let others = if login.is_external { Vec::new() } else { main.texts(others).await? };
+    let mut others = main.texts(others).await?;
+    others.retain(|[name]| !login.is_external || login.created.contains(name));
     let mut connections = vec![(String::new(), main)];
     for [name] in others {
         connections.push((format!("{name}."), connect(&name).await?));
