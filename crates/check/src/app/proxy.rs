@@ -12,6 +12,7 @@ mod mysql;
 mod mysql_packets;
 mod postgres;
 mod postgres_messages;
+mod postgres_values;
 pub(crate) mod public_relay;
 mod redis;
 mod secret_scan;

@@ -187,7 +187,8 @@ impl<'a> Fields<'a> {
             8 => signed(8),
             4 => Some(f32::from_bits(self.int(4)? as u32).to_string()),
             5 => Some(f64::from_bits(self.int(8)?).to_string()),
-            7 | 10..=12 => self.encoded_bytes().map(|_| "<time>".to_owned()),
+            7 | 10 | 12 => self.encoded_bytes().map(date_time),
+            11 => self.encoded_bytes().map(|_| "<time>".to_owned()),
             _ => self.encoded_bytes().map(literal),
         }
     }
@@ -416,6 +417,17 @@ fn conflict(code: u64) -> Option<Conflict> {
     }
 }
 
+/// A binary date or timestamp as a literal. It leaves out the fields at its end that are 0.
+fn date_time(bytes: &[u8]) -> String {
+    let mut fields = Fields(bytes);
+    let [year, month, day, hour, minute, second, micro] =
+        [2, 1, 1, 1, 1, 1, 4].map(|length| fields.int(length).unwrap_or(0));
+    let time =
+        if bytes.len() > 4 { format!(" {hour:02}:{minute:02}:{second:02}") } else { String::new() };
+    let fraction = if micro > 0 { format!(".{micro:06}") } else { String::new() };
+    format!("'{year:04}-{month:02}-{day:02}{time}{fraction}'")
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -479,5 +491,14 @@ mod tests {
         assert_eq!(packet_length(&packet), None);
         packet.extend([2, 0, 0, 1]);
         assert_eq!(packet_length(&packet), Some(packet.len() + 2));
+    }
+
+    #[test]
+    fn a_binary_time_looks_like_its_text() {
+        assert_eq!(date_time(&[0xef, 7, 1, 2]), "'2031-01-02'");
+        assert_eq!(
+            date_time(&[0xef, 7, 1, 2, 3, 4, 5, 6, 0, 0, 0]),
+            "'2031-01-02 03:04:05.000006'"
+        );
     }
 }

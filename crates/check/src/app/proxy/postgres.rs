@@ -72,6 +72,7 @@ struct Relay<'a> {
     deferred: BTreeSet<String>,
     /// The reply that the client has not seen yet.
     held: Vec<u8>,
+    requests: Requests,
 }
 
 pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> Result<(), Closed> {
@@ -88,9 +89,10 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         status: b'I',
         deferred: BTreeSet::new(),
         held: Vec::new(),
+        requests: Requests::default(),
     };
     relay.log_in().await?;
-    let mut requests = Requests::default();
+
     let mut pipeline = Pipeline::default();
     loop {
         let request = tokio::select! {
@@ -106,15 +108,15 @@ pub(super) async fn relay(client: Peer, server: Peer, session: &mut Session) -> 
         };
         let rewrite = |text: &[u8]| relay.session.rewritten(text, Dialect::Postgres);
         let mut request = messages::with_text(&request, rewrite).unwrap_or(request);
-        if let Some([parse, bind]) = requests.rebind(&request, rewrite) {
-            requests.read(&parse);
+        if let Some([parse, bind]) = relay.requests.rebind(&request, rewrite) {
+            relay.requests.read(&parse);
             pipeline.bytes.extend(parse);
             relay.own_parses.push_back(true);
             request = bind;
         } else if request[0] == b'P' {
             relay.own_parses.push_back(false);
         }
-        let executed = requests.read(&request);
+        let executed = relay.requests.read(&request);
         // `Requests` remembers only so many texts, so a statement is also checked when it is parsed.
         if relay.guard.is_some()
             && let Some(text) = messages::parsed_text(&request)
@@ -526,6 +528,7 @@ impl Relay<'_> {
     }
 
     fn track(&mut self, response: &[u8]) {
+        self.requests.read_response(response);
         match response[0] {
             b'E' => {
                 self.is_discarding = true;

@@ -1,17 +1,18 @@
 //! Parses the messages of PostgreSQL's protocol that tell what a statement is and what it did.
 
 use std::{
-    collections::{BTreeMap, HashMap},
+    collections::{BTreeMap, HashMap, VecDeque},
     iter, mem,
 };
 
 use super::socket::PREPARED_MAX;
-use crate::app::model::statement::reply::{Conflict, Reply, literal};
+use crate::app::{
+    model::statement::reply::{Conflict, Reply},
+    proxy::postgres_values,
+};
 
 /// The tag and the length.
 const HEADER: usize = 5;
-/// The OIDs of `int8`, `int2` and `int4`.
-const INTEGER_TYPES: [i32; 3] = [20, 21, 23];
 
 /// The length of a tagged message.
 pub(crate) fn message_length(buffer: &[u8]) -> Option<usize> {
@@ -131,14 +132,14 @@ impl<'a> Fields<'a> {
         Some(String::from_utf8_lossy(&self.bytes(length + 1)?[..length]).into_owned())
     }
 
-    /// The names in a `RowDescription`, and whether each column is an integer in binary format.
-    fn columns(&mut self) -> Option<(Vec<String>, Vec<bool>)> {
+    /// The names in a `RowDescription`, and the type of each column that is in binary format.
+    fn columns(&mut self) -> Option<(Vec<String>, Vec<Option<i32>>)> {
         let column = |fields: &mut Self| {
             let name = fields.string()?;
             fields.bytes(6)?;
             let data_type = fields.int32()?;
             fields.bytes(6)?;
-            Some((name, is_binary_integer(data_type, fields.int16()?)))
+            Some((name, binary_type(data_type, fields.int16()?)))
         };
         (0..self.int16()?).map(|_| column(self)).collect()
     }
@@ -148,30 +149,20 @@ impl<'a> Fields<'a> {
         (0..self.int16()?).map(|_| item(self)).collect()
     }
 
-    /// A counted list of values, as literals. `integers` marks those known to be binary integers.
-    fn values(&mut self, integers: &[bool]) -> Option<Vec<String>> {
-        let value = |fields: &mut Self, is_integer| match usize::try_from(fields.int32()?) {
-            Ok(length) => fields.bytes(length).map(|it| display(it, is_integer)),
+    /// A counted list of values, as literals.
+    fn values(&mut self, binary_types: &[Option<i32>]) -> Option<Vec<String>> {
+        let value = |fields: &mut Self, data_type| match usize::try_from(fields.int32()?) {
+            Ok(length) => fields.bytes(length).map(|it| postgres_values::display(it, data_type)),
             Err(_) => Some("NULL".to_owned()),
         };
         (0..self.int16()?)
-            .map(|it| value(self, integers.get(usize::from(it)) == Some(&true)))
+            .map(|it| value(self, binary_types.get(usize::from(it)).copied().flatten()))
             .collect()
     }
 }
 
-fn is_binary_integer(data_type: i32, format: u16) -> bool {
-    INTEGER_TYPES.contains(&data_type) && format == 1
-}
-
-/// A client need not name its types, so any value that looks like a small integer is shown as one.
-fn display(bytes: &[u8], is_integer: bool) -> String {
-    let is_binary = is_integer || bytes.first().is_some_and(|byte| matches!(byte, 0..9 | 0xff));
-    if is_binary && [1, 2, 4, 8].contains(&bytes.len()) {
-        let sign = if bytes[0] >= 0x80 { -1 } else { 0 };
-        return bytes.iter().fold(sign, |sum: i64, byte| (sum << 8) | i64::from(*byte)).to_string();
-    }
-    literal(bytes)
+fn binary_type(data_type: i32, format: u16) -> Option<i32> {
+    (format == 1).then_some(data_type)
 }
 
 /// Follows a client's prepared statements and portals.
@@ -180,6 +171,8 @@ pub(crate) struct Requests {
     /// The text of each, and the types of its parameters.
     prepared: HashMap<String, (String, Vec<i32>)>,
     portals: HashMap<String, (String, Vec<String>)>,
+    /// The statements whose description the client awaits.
+    described: VecDeque<String>,
 }
 
 impl Requests {
@@ -200,6 +193,20 @@ impl Requests {
             message(b'P', &parse),
             message(b'B', &[portal.as_bytes(), b"\0\0", fields.0].concat()),
         ])
+    }
+
+    /// Learns the types of the parameters that a client has left to the server, as asyncpg does.
+    pub(super) fn read_response(&mut self, message: &[u8]) -> Option<()> {
+        match message.first()? {
+            b't' => {
+                let (_, types) = self.prepared.get_mut(&self.described.pop_front()?)?;
+                *types = Fields::of(message).list(Fields::int32)?;
+            }
+            // After an error, no description comes.
+            b'Z' => self.described.clear(),
+            _ => {}
+        }
+        Some(())
     }
 
     /// The text and the values of the statement that a message executes, if any.
@@ -233,15 +240,19 @@ impl Requests {
                 let (text, types) = prepared.unwrap_or_else(|| (unknown(), Vec::new()));
                 // One format applies to all values, and none means text.
                 let formats = fields.list(Fields::int16)?.into_iter().cycle();
-                let integers: Vec<bool> = types
+                let binary_types: Vec<Option<i32>> = types
                     .into_iter()
                     .zip(formats)
-                    .map(|(it, format)| is_binary_integer(it, format))
+                    .map(|(it, format)| binary_type(it, format))
                     .collect();
                 if self.portals.len() == PREPARED_MAX {
                     self.portals.clear();
                 }
-                self.portals.insert(portal, (text, fields.values(&integers).unwrap_or_default()));
+                self.portals
+                    .insert(portal, (text, fields.values(&binary_types).unwrap_or_default()));
+            }
+            b'D' if fields.bytes(1)? == b"S" && self.described.len() < PREPARED_MAX => {
+                self.described.push_back(fields.string()?);
             }
             b'C' if fields.bytes(1)? == b"S" => drop(self.prepared.remove(&fields.string()?)),
             _ => {}
@@ -257,7 +268,7 @@ pub(crate) struct Responses {
     /// How many `Execute` messages have been answered.
     pub completed: usize,
     columns: Vec<String>,
-    integers: Vec<bool>,
+    binary_types: Vec<Option<i32>>,
     first_row: Option<Vec<String>>,
     rows: usize,
 }
@@ -266,10 +277,11 @@ impl Responses {
     pub(crate) fn read(&mut self, message: &[u8]) {
         let mut fields = Fields::of(message);
         match message.first() {
-            Some(b'T') => (self.columns, self.integers) = fields.columns().unwrap_or_default(),
+            Some(b'T') => (self.columns, self.binary_types) = fields.columns().unwrap_or_default(),
             Some(b'D') => {
                 self.rows += 1;
-                self.first_row = self.first_row.take().or_else(|| fields.values(&self.integers));
+                self.first_row =
+                    self.first_row.take().or_else(|| fields.values(&self.binary_types));
             }
             Some(b'C' | b'I' | b's') => {
                 let tag = fields.string().unwrap_or_default();
@@ -289,7 +301,7 @@ impl Responses {
                     _ => {}
                 }
                 self.completed += 1;
-                self.integers.clear();
+                self.binary_types.clear();
                 self.first_row = None;
                 self.rows = 0;
             }
@@ -375,5 +387,15 @@ mod tests {
         }
         let (text, _) = conversation().iter().find_map(|it| requests.read(it)).unwrap();
         assert_eq!(text, "SELECT $1");
+    }
+
+    #[test]
+    fn a_parameter_gets_the_type_that_the_server_describes() {
+        let mut requests = Requests::default();
+        requests.read(&message(b'P', b"s\0SELECT $1\0\0\0"));
+        requests.read(&message(b'D', b"Ss\0"));
+        requests.read_response(&message(b't', b"\0\x01\0\0\0\x15"));
+        requests.read(&message(b'B', b"\0s\0\0\x01\0\x01\0\x01\0\0\0\x02hi\0\0"));
+        assert_eq!(requests.read(&message(b'E', b"\0\0\0\0\0")).unwrap().1, ["26729"]);
     }
 }

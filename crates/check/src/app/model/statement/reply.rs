@@ -128,6 +128,8 @@ pub(crate) fn literal(bytes: &[u8]) -> String {
     match str::from_utf8(bytes) {
         Ok(text) if text.len() <= VALUE_MAX && text.parse::<f64>().is_ok() => text.to_owned(),
         Ok(text) if !text.contains('\0') => format!("'{}'", shorten(text, VALUE_MAX)),
+        // A UUID, as MySQL stores it.
+        _ if bytes.len() == 16 => format!("0x{}", hex::encode(bytes)),
         _ => {
             let digits = hex::encode(&bytes[..bytes.len().min(8)]);
             format!("0x{digits}{}", if bytes.len() > 8 { "…" } else { "" })
