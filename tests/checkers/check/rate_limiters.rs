@@ -138,5 +138,5 @@ async fn exhaustive_what_was_not_seen_is_named() {
         report(&["--rate=1/4s"], &handwritten("limiter_with_many_commands", WINDOW_MS)).await;
     let gaps = scope(&report)["gaps"].to_string();
     assert!(gaps.contains("its first 6 commands") && gaps.contains("fails open"), "{report:#}");
-    assert_eq!(scope(&report)["schedules_left_out"], 8, "{report:#}");
+    assert_eq!(scope(&report)["schedules_left_out"], 9, "{report:#}");
 }

@@ -1,5 +1,7 @@
 //! The schedules of a rate limiter, and what each proves.
 
+mod refilling;
+
 use std::{rc::Rc, slice::from_ref, sync::Arc};
 
 use tokio::time::{self, Duration, Instant};
@@ -80,6 +82,8 @@ pub(super) enum Schedule {
     Simultaneous,
     /// Many calls reach this point before any goes on.
     Together(Point),
+    /// The same just after a full window, and then one call at a time for comparison.
+    Refilling(Point),
     /// One call pauses here while others use up the limit.
     Overtaken(Point),
     /// One call pauses here until the window is over.
@@ -124,15 +128,16 @@ impl Schedule {
         for at in [Self::Killed, Self::Together, Self::Overtaken, Self::Stalled] {
             schedules.extend(points.iter().copied().map(at));
         }
+        schedules.extend(points.iter().copied().filter(|it| !it.is_first).map(Self::Refilling));
         schedules.push(Self::Simultaneous);
         // Last, because it keeps all others from their bursts for more than a window.
         schedules.push(Self::Edge);
         schedules
     }
 
-    /// How many schedules [`Self::further`] leaves out: four at each of two points per command.
+    /// How many schedules [`Self::further`] leaves out: nine per command.
     pub fn left_out(commands: usize) -> usize {
-        commands.saturating_sub(PAUSES_MAX + 1) * 2 * 4
+        commands.saturating_sub(PAUSES_MAX + 1) * 9
     }
 
     pub fn trial(self) -> RateTrial {
@@ -141,9 +146,11 @@ impl Schedule {
             Self::Edge | Self::Overload => RateTrial::Window,
             Self::Trickle => RateTrial::Recovery,
             Self::LastMillisecond(_) => RateTrial::Expiry,
-            Self::Simultaneous | Self::Together(_) | Self::Overtaken(_) | Self::Stalled(_) => {
-                RateTrial::Race
-            }
+            Self::Simultaneous
+            | Self::Together(_)
+            | Self::Refilling(_)
+            | Self::Overtaken(_)
+            | Self::Stalled(_) => RateTrial::Race,
             Self::Killed(_) | Self::Outage => RateTrial::Crash,
         }
     }
@@ -227,6 +234,7 @@ impl<'a> Run<'a> {
             Schedule::Overtaken(point) => self.contend(Some(point), 2 * limit + 1, true).await?,
             Schedule::Simultaneous => self.simultaneous().await?,
             Schedule::Edge => return self.edge().await,
+            Schedule::Refilling(point) => return Box::pin(self.refilling(point)).await,
             Schedule::LastMillisecond(key) => return Box::pin(self.last_millisecond(key)).await,
             Schedule::Overload => return self.overload().await,
             Schedule::Outage => return self.outage().await,
@@ -734,7 +742,7 @@ impl<'a> Run<'a> {
                  after its work."
                     .to_owned(),
             ),
-            Schedule::Together(_) | Schedule::Overtaken(_) => (
+            Schedule::Refilling(_) | Schedule::Together(_) | Schedule::Overtaken(_) => (
                 "with calls interleaved, ",
                 format!("Run {} in one Lua script, and decide by its reply.", self.commands()),
             ),

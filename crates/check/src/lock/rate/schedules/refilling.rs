@@ -1,0 +1,77 @@
+//! A race that stays within the bound of every correct limiter: just after a full window, a sliding
+//! window admits one call, and a fixed one admits the whole limit. So the limiter is its own reference.
+
+use std::{ops::Range, time::Duration};
+
+use locklab_report::counted;
+use tokio::time::{self, Instant};
+
+use super::{Mistake, Observation, Point, Run, avoid_window_boundary};
+use crate::engine::inconclusive::Fallible;
+
+/// After how many windows the interleaved calls start.
+const REFILL: f64 = 1.02;
+
+impl Run<'_> {
+    /// Fails if interleaved calls are admitted that are rejected one at a time, even a little later.
+    pub(super) async fn refilling(&mut self, point: Point) -> Fallible<Observation> {
+        let Some(filled) = self.fill_window().await? else { return Ok(Observation::default()) };
+        let start = filled.start + self.windows(REFILL);
+        let interleaved = self.admitted_from(start, point.commands).await?;
+        let delay = filled.start.elapsed();
+        // A limiter that delays calls admits them all in the end.
+        if interleaved <= 1 || self.has_delayed_calls() {
+            return Ok(Observation::default());
+        }
+
+        let Some(serial) = self.control(delay).await?.filter(|serial| *serial < interleaved) else {
+            return Ok(Observation::default());
+        };
+        let mistake = Mistake {
+            is_blocked: false,
+            detail: format!(
+                "just after a full window, it admitted {} that interleaved, but only {serial} one at a time",
+                counted(interleaved as u64, "call", "calls")
+            ),
+            fix: format!("Run {} in one Lua script, and decide by its reply.", self.commands()),
+            workers: self.calls.case.histories(),
+        };
+        Ok(Observation { mistake: Some(mistake), ..Observation::default() })
+    }
+
+    /// How many calls a new limiter admits one at a time, this long after the last call of a full window.
+    async fn control(&self, delay: Duration) -> Fallible<Option<usize>> {
+        let mut control =
+            Run::start(self.calls.case.context, self.limiter, self.is_repeated).await?;
+        let admitted = match control.fill_window().await? {
+            Some(filled) => Some(control.admitted_from(filled.end + delay, 0).await?),
+            None => None,
+        };
+        control.calls.case.recycle().await;
+        Ok(admitted)
+    }
+
+    /// Uses up the limit at the start of an aligned window. `None` if that takes the whole window.
+    async fn fill_window(&mut self) -> Fallible<Option<Range<Instant>>> {
+        avoid_window_boundary(self.rate.window, self.rate.window).await;
+        let start = Instant::now();
+        self.calls.burst(self.limit(), start).await?;
+        if start.elapsed() >= self.windows(0.9) {
+            self.note_gap("the workers started too slowly to test a race just after a full window");
+            return Ok(None);
+        }
+        Ok(Some(start..Instant::now()))
+    }
+
+    /// Sends the limit's number of calls, of which each pauses after so many commands.
+    async fn admitted_from(&mut self, start: Instant, commands: usize) -> Fallible<usize> {
+        time::sleep_until(start).await;
+        let calls = self.calls.line_up(self.limit()).await?;
+        for call in &calls {
+            self.calls.advance(call, commands).await?;
+        }
+        self.calls.run_in_order(&calls).await?;
+        self.calls.finish(&calls).await?;
+        Ok(calls.iter().filter(|call| call.admitted().is_some()).count())
+    }
+}
