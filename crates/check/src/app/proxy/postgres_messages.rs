@@ -291,7 +291,7 @@ impl Responses {
                         self.reply = Reply::written(count);
                     }
                     // A limit on the rows suspends the portal, and leaves out the tag.
-                    (verb, _) if verb == Some("SELECT") || message[0] == b's' => {
+                    (verb, _) if matches!(verb, Some("SELECT" | "FETCH")) || message[0] == b's' => {
                         self.reply = Reply::Rows {
                             columns: mem::take(&mut self.columns),
                             first: self.first_row.take().unwrap_or_default(),

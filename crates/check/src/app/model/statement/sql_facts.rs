@@ -375,7 +375,9 @@ pub(super) fn classify(words: &[Word], catalog: &Catalog) -> Kind {
         "set" if is_indirect || has("from") || has("statement") => Kind::Write,
         "show" | "desc" | "describe" if catalog.is_mutable => Kind::Read,
         first if SESSION_COMMANDS.contains(&first) => Kind::Incidental,
-        "select" | "with" => {
+        "fetch" => Kind::Read,
+        // A cursor takes its snapshot when it is declared.
+        "select" | "with" | "declare" => {
             let locks_rows = ["for update", "key update", "for share", "key share", "share mode"];
             if words.iter().any(|word| {
                 is_lock_function(word) || is_large_object_function(word) || is_notify_function(word)
