@@ -2,6 +2,7 @@
 
 pub(crate) mod analysis;
 pub(crate) mod anomalies;
+mod blame;
 mod cycle;
 mod deadlock;
 mod difference_order;
@@ -11,7 +12,6 @@ mod failures;
 pub(crate) mod fingerprint;
 mod locks;
 pub(crate) mod other_order;
-mod ranking;
 mod source_call_sites;
 pub(crate) mod source_files;
 pub(crate) mod source_lines;

@@ -28,4 +28,5 @@ pub(crate) mod success;
 pub(crate) mod suspects;
 pub(crate) mod timeline;
 pub(crate) mod tolerances;
+pub(crate) mod window;
 pub(crate) mod worker_names;

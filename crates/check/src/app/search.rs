@@ -1,6 +1,7 @@
 //! Chooses which runs to make: the serial orders, the schedules, the confirmation of a suspect, and
 //! the trial of a fix.
 
+mod bisection;
 mod bottleneck;
 mod confirmation;
 mod expiry;

@@ -249,7 +249,9 @@ pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
         let fingerprint = finding.fingerprint.masked(&result.project.secrets);
         let is_known = result.pairs[place.pair].accepted_entry(&finding.fingerprint).is_some()
             || new.iter().any(|(other, _)| {
-                other.covers(&fingerprint) && other.statements == fingerprint.statements
+                other.covers(&fingerprint)
+                    && other.statements == fingerprint.statements
+                    && other.read == fingerprint.read
             });
         if !is_known {
             let title =

@@ -5,19 +5,19 @@ use std::collections::BTreeSet;
 use crate::app::{
     diagnosis::{
         anomalies::{self, Anomaly},
-        difference_order,
+        blame, difference_order,
         explanation::Explanation,
         failed_run::{self, FailedRun},
         other_order::{self, OtherOrder},
-        ranking::{self, Cycle},
     },
     judge::{
         baseline::Baseline,
         comparison::record_diff::RecordDiff,
-        graph::{Dependency, Graph},
+        graph::{Dependency, DependencyKind, Graph},
         harm::Harm,
         outcome::Run,
         timeline::Timeline,
+        window::Window,
     },
     model::{
         ids::{Role, Slot},
@@ -40,10 +40,10 @@ pub(crate) struct Diagnosis {
     pub steps: BTreeSet<StepIndex>,
     /// The cycle that the explanation describes, if it has one.
     pub cycle: Vec<Dependency>,
-    /// The steps of each cycle that could explain the harm as well.
-    pub other_cycles: Vec<[StepIndex; 4]>,
-    /// The steps by which users have accepted the finding while it had no explanation.
-    pub former_culprits: Vec<StepIndex>,
+    /// The step that opens the race window, if that was measured.
+    pub opener: Option<StepIndex>,
+    /// Every read that has missed a write.
+    pub stale_reads: Vec<StepIndex>,
     /// The differences of the harm, the gravest first.
     pub differences: Vec<RecordDiff>,
     pub other_order: Option<OtherOrder>,
@@ -59,33 +59,71 @@ impl Diagnosis {
     }
 }
 
-pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagnosis {
+pub(crate) fn diagnose(
+    harm: &Harm,
+    run: &Run,
+    baseline: &Baseline<'_>,
+    window: Option<&Window>,
+) -> Diagnosis {
     let timeline = Timeline::new(run);
     let graph = Graph::new(&timeline, baseline);
     let conflicts = run.steps.iter().filter(|step| step.reply.conflict().is_some());
     let conflict_tables = &conflicts.filter_map(|step| step.statement.target.clone()).collect();
     let serial = Role::OPERATIONS.map(|first| baseline.starting_with(first));
-    let failed = FailedRun { harm, timeline: &timeline, graph: &graph, serial, conflict_tables };
+    let opener =
+        window.and_then(|window| Some(run.trace.iter().find(|(it, _)| it.id == window.opener)?.1));
+    let failed =
+        FailedRun { harm, timeline: &timeline, graph: &graph, opener, serial, conflict_tables };
+
     // A deadlock is a cycle of waits, and not of reads and writes.
-    let has_cycles = !run.plan.pauses.is_empty() && harm.verdict != Verdict::Deadlock;
-    let cycles = if has_cycles { ranking::cycles(failed) } else { Vec::new() };
-    let (anomaly, explanation) = anomalies::detect(failed, cycles.first().copied()).unzip();
-    let cycle = cycles.first().filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
-    let (culprits, mut steps) = match &explanation {
-        Some(it) => (it.culprits.clone(), it.culprits.iter().chain(&it.context).copied().collect()),
+    let has_cycle = !run.plan.pauses.is_empty() && harm.verdict != Verdict::Deadlock;
+    let cycle = has_cycle.then(|| blame::cycle(failed)).flatten();
+    let (anomaly, explanation) = anomalies::detect(failed, cycle).unzip();
+    let cycle = cycle.filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
+    let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
+    let (mut culprits, mut steps) = match &explanation {
+        Some(it) => (it.culprits.clone(), it.context.iter().copied().collect()),
         None => unexplained(failed, baseline),
     };
-    let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
-    steps.extend(cycle.iter().flat_map(|edge| [edge.from, edge.to]));
 
     // What follows an unchecked write is only one of its consequences.
     let causes = if anomaly == Some(Anomaly::UncheckedResult) { &culprits[..1] } else { &culprits };
-    let differences = difference_order::gravest_first(failed, causes);
+    let mut differences = difference_order::gravest_first(failed, causes);
+    if let Some(Window { unaffected, .. }) = window {
+        differences
+            .sort_by_key(|it| it.subjects().iter().all(|subject| unaffected.contains(subject)));
+    }
     let other_order = other_order::of(harm, run, differences.first(), baseline);
+
+    if let Some(opener) = opener.filter(|step| !culprits.contains(step)) {
+        culprits.insert(0, opener);
+    }
     let shown =
         differences.first().into_iter().chain(other_order.iter().flat_map(|it| &it.difference));
     steps.extend(shown.flat_map(|difference| failed_run::damaging_writes(&timeline, difference)));
+    steps.extend(cycle.iter().flat_map(|edge| [edge.from, edge.to]).chain(culprits.clone()));
+    add_errors_and_commits(&mut steps, &timeline);
 
+    let misses = graph
+        .edges
+        .iter()
+        .filter(|edge| edge.kind == DependencyKind::ReadWrite && !graph.is_superseded(edge));
+    let stale_reads =
+        misses.map(|edge| edge.from).filter(|step| timeline[*step].is_read()).collect();
+    Diagnosis {
+        anomaly,
+        explanation,
+        culprits,
+        steps,
+        cycle,
+        opener,
+        stale_reads,
+        differences,
+        other_order,
+    }
+}
+
+fn add_errors_and_commits(steps: &mut BTreeSet<StepIndex>, timeline: &Timeline<'_>) {
     let is_notable = |step: &StepIndex| {
         timeline[*step].reply.conflict().is_some() || timeline[*step].tampering.is_some()
     };
@@ -94,22 +132,6 @@ pub(crate) fn diagnose(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Diagn
     let triggers = ends.iter().filter_map(|end| timeline.before(*end).next_back());
     steps.extend(triggers.filter(|step| timeline[*step].statement.is_deferred_triggers()));
     steps.extend(ends);
-    let is_fallback = explanation.as_ref().is_some_and(|it| it.is_fallback);
-    let former_culprits = if is_fallback { unexplained(failed, baseline).0 } else { Vec::new() };
-    let other_cycles =
-        cycles.iter().filter(|_| !cycle.is_empty() || is_fallback).map(Cycle::steps).collect();
-
-    Diagnosis {
-        anomaly,
-        explanation,
-        culprits,
-        steps,
-        cycle,
-        other_cycles,
-        former_culprits,
-        differences,
-        other_order,
-    }
 }
 
 /// The steps around the pause, and those that use the tables that differ.
@@ -122,7 +144,7 @@ fn unexplained(
         !tables.is_empty() && tables.iter().all(|table| baseline.observer.ignored.has_word(table))
     };
     let paused = timeline.paused();
-    let opener = paused.and_then(|paused| timeline.before(paused).rfind(|step| !is_ignored(*step)));
+    let opener = run.opener.or_else(|| timeline.before(paused?).rfind(|step| !is_ignored(*step)));
     let mut steps: BTreeSet<StepIndex> = opener.into_iter().chain(paused).collect();
     let is_harmed = |step: &StepIndex| {
         let statement = &timeline[*step].statement;

@@ -6,12 +6,12 @@ use serde::Serialize;
 use self::Detector::{InCycle, InDeadlock, InRun, OfStaleRead, OfStaleWrite};
 use crate::app::{
     diagnosis::{
+        blame::Cycle,
         cycle,
         deadlock::{self, Waits},
         explanation::Explanation,
         failed_run::FailedRun,
         failures, locks,
-        ranking::Cycle,
         stale_read::{self, StaleRead},
     },
     model::verdict::Verdict,

@@ -2,10 +2,10 @@
 
 use crate::app::{
     diagnosis::{
+        blame::Cycle,
         difference_order,
         explanation::{Advice, Explanation},
         failed_run::{self, FailedRun},
-        ranking::Cycle,
     },
     judge::graph::DependencyKind,
     model::{

@@ -93,7 +93,7 @@ pub(super) fn table_order(
                 && timeline.share_transaction(*write, cycle[side])
         })
     });
-    Some(Explanation { is_fallback: true, ..in_opposite_orders([own?, rival?], cycle) })
+    Some(in_opposite_orders([own?, rival?], cycle))
 }
 
 fn in_opposite_orders([own, rival]: [StepIndex; 2], [aborted, waiter]: Waits) -> Explanation {

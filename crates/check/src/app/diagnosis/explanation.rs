@@ -83,7 +83,7 @@ pub(crate) struct RowLock {
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum LockedRead {
     Stale,
-    FirstOfSeveral,
+
     /// The stale read cannot lock what it has missed, so a new one must come before it.
     Additional,
 }
@@ -134,6 +134,15 @@ pub(crate) enum Trial {
     Inapplicable,
 }
 
+impl FixResult {
+    pub(crate) fn verified(&self) -> Option<&Candidate> {
+        match self {
+            Self::Tried(candidate, Trial::Verified { .. }) => Some(candidate),
+            _ => None,
+        }
+    }
+}
+
 impl Trial {
     /// The errors of the operation that loses, unless a schedule has failed.
     pub(crate) fn errors_of_pass(&self) -> Option<&BTreeSet<Conflict>> {
@@ -157,8 +166,6 @@ pub(crate) struct Explanation {
     pub candidates: Vec<Candidate>,
     /// Whether the cause is an abort or a wait, which no cycle of reads and writes shows.
     pub(super) hides_cycle: bool,
-    /// Whether accepted entries may describe the finding as one without an explanation.
-    pub(super) is_fallback: bool,
 }
 
 impl Explanation {
@@ -170,7 +177,6 @@ impl Explanation {
             context: Vec::new(),
             candidates: Vec::new(),
             hides_cycle: false,
-            is_fallback: false,
         }
     }
 

@@ -17,8 +17,8 @@ use crate::app::{
         ids::Role,
         redis_key,
         statement::{
-            reply::Reply,
-            sql_facts::{Kind, Verb},
+            reply::{Conflict, Reply},
+            sql_facts::Verb,
         },
         step::{Step, StepIndex},
         table, word_lists,
@@ -30,6 +30,8 @@ pub(super) struct FailedRun<'a> {
     pub harm: &'a Harm,
     pub timeline: &'a Timeline<'a>,
     pub graph: &'a Graph<'a>,
+    /// The step that opens the race window, if that was measured.
+    pub opener: Option<StepIndex>,
     /// The serial runs that start with A, and with B.
     pub serial: [&'a Run; 2],
     /// The tables at which a statement failed with a conflict, as words of a statement.
@@ -55,21 +57,6 @@ impl FailedRun<'_> {
         let is_same =
             |step: &Step| step.statement.label() == own.statement.label() && step.has_effect();
         self.as_second(write).is_some_and(|run| !run.steps_of(own.role()).any(is_same))
-    }
-
-    /// Whether an operation makes the very same writes when it comes second. What it has
-    /// read then decides nothing.
-    pub(super) fn writes_blindly(&self, role: Role) -> bool {
-        let [own, second] =
-            [self.timeline.run, self.serial[usize::from(role == Role::A)]].map(|run| {
-                let writes = run.steps_of(role).filter(|step| {
-                    step.statement.may_change() && step.statement.kind != Kind::Redis
-                });
-                let writes = writes.map(|step| (&step.statement.full_text, step.has_effect()));
-                (run.outcome.succeeded.contains(&role), Vec::from_iter(writes))
-            });
-        // A shortened value may differ unseen.
-        own == second && own.1.iter().all(|(text, _)| !text.contains('…'))
     }
 
     /// The wrong cell whose value a read has returned, if it returns the right one when its operation
@@ -123,6 +110,17 @@ impl FailedRun<'_> {
                 && run.outcome.succeeded.contains(&own.role())
         };
         own.is_turned_down() && self.serial.iter().any(goes_on)
+    }
+
+    /// The write after a step at which its operation failed for a constraint. If that was the commit, it is
+    /// the last write before it.
+    pub(super) fn failed_write(&self, step: StepIndex) -> Option<StepIndex> {
+        let timeline = self.timeline;
+        let violates =
+            |later: &StepIndex| timeline[*later].reply.conflict() == Some(Conflict::Constraint);
+        let failed = timeline.after(step).rfind(violates).filter(|_| timeline.has_failed(step))?;
+        let writes = timeline.after(step).filter(|it| timeline[*it].statement.target.is_some());
+        writes.take_while(|write| timeline.time(*write) <= timeline.time(failed)).last()
     }
 
     pub(super) fn harms_table(&self, table: &String) -> bool {
@@ -181,7 +179,7 @@ pub(super) fn marks_log_entry(value: &str) -> bool {
     value.split('/').any(|word| word_lists::LOGS.has(word))
 }
 
-pub(super) fn writes_log_entry(step: &Step) -> bool {
+fn writes_log_entry(step: &Step) -> bool {
     step.statement.target.is_some()
         && step.statement.clauses.values.iter().any(|value| marks_log_entry(value))
 }

@@ -46,6 +46,13 @@ pub(super) fn partial_commit(run: FailedRun<'_>) -> Option<Explanation> {
         .slot();
     let is_harmful = |step: &StepIndex| timeline.is_lasting_work(*step) && run.is_harmful(*step);
     let write = timeline.of(slot).find(is_harmful)?;
+    // One transaction would leave the crash, and the operation makes this write in every order.
+    let has_crashed = timeline.run.outcome.errors.contains_key(&slot.role());
+    let crashes_after_read = has_crashed && run.opener.is_some_and(|step| timeline[step].is_read());
+    if crashes_after_read && !run.is_skipped_serially(write) {
+        return None;
+    }
+
     let committed = timeline.visible_at(write)?;
     let is_refusal =
         |it: &StepIndex| timeline[*it].is_void_write() || timeline[*it].reply.is_error();
@@ -151,10 +158,6 @@ pub(super) fn overlapping_calls(FailedRun { timeline, .. }: FailedRun<'_>) -> Op
              that write."
         );
         let explanation = Explanation::new(cause, Advice::LockInCheck).at(&[call]).beside([first]);
-        Some(Explanation {
-            hides_cycle: true,
-            is_fallback: true,
-            ..explanation.trying([Candidate::Serializable])
-        })
+        Some(Explanation { hides_cycle: true, ..explanation.trying([Candidate::Serializable]) })
     })
 }

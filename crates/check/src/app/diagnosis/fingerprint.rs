@@ -7,6 +7,7 @@ use crate::{
         diagnosis::analysis::Diagnosis,
         judge::{
             baseline::Baseline, comparison::record::Source, former_harms, harm::Harm, outcome::Run,
+            suspects, window::Symptoms,
         },
         model::{
             statement::{parsed::Statement, reply::Conflict},
@@ -26,8 +27,7 @@ pub(crate) fn of(
     let summaries = |steps: &[StepIndex]| {
         steps.iter().map(|step| summary(&run.steps[*step].statement)).collect()
     };
-    let cycles = diagnosis.other_cycles.iter().map(|steps| &steps[..]);
-    let former = Some(&diagnosis.former_culprits[..]).filter(|steps| !steps.is_empty());
+
     let former_harms = former_harms::of(harm, run, baseline);
     Fingerprint {
         operations: baseline.operations.routes(),
@@ -36,10 +36,17 @@ pub(crate) fn of(
         differences: subjects(harm),
         former_harms: former_harms.iter().map(|harm| (harm.verdict, subjects(harm))).collect(),
         statements: summaries(&diagnosis.conflicting_steps()),
-        alternatives: cycles.chain(former).map(summaries).collect(),
+        read: diagnosis.opener.map(|step| summary(&run.steps[step].statement)),
+        stale_reads: summaries(&diagnosis.stale_reads),
         run_statements: run.steps.iter().map(|step| summary(&step.statement)).collect(),
         error: error(run),
     }
+}
+
+pub(crate) fn symptoms(run: &Run, baseline: &Baseline<'_>) -> Symptoms {
+    let harms =
+        suspects::harms(baseline, run).into_iter().map(|harm| (harm.verdict, harm.subjects()));
+    Symptoms { harms: harms.collect(), error: error(run) }
 }
 
 fn subjects(harm: &Harm) -> BTreeSet<String> {

@@ -2,9 +2,9 @@
 
 use crate::app::{
     diagnosis::{
+        blame::Cycle,
         explanation::{Advice, Explanation},
         failed_run::FailedRun,
-        ranking::Cycle,
         stale_read::StaleRead,
     },
     judge::timeline::Timeline,

@@ -44,7 +44,7 @@ const JVM_SOURCES: [&str; 4] = ["src/main/*", "*/src/main/*", "*/*/src/main/*", 
 /// How many lines at the start of a file may say that it is generated.
 const HEADER_LINES: usize = 5;
 
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(crate) struct SourceLine {
     /// Relative to the working directory, or to the folder of packages.
     pub file: String,

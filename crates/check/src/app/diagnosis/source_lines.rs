@@ -29,18 +29,22 @@ impl SourceLines {
         self.traces.is_empty()
     }
 
+    /// Empty if it is unknown.
+    pub(crate) fn stack(&self, run: &Run, step: StepIndex) -> &[SourceLine] {
+        let id = run.id_of(step);
+        self.traces.iter().find(|(own, _)| Some(*own) == id).map_or(&[], |(_, trace)| trace)
+    }
+
     /// The line of a step. If that is in a package or a generic helper, the user's line that leads
     /// there follows.
     pub(crate) fn of(&self, run: &Run, step: StepIndex) -> Vec<SourceLine> {
-        let traced = run.trace.iter().find(|(_, index)| *index == step);
-        traced.map(|(traced, _)| self.of_id(traced.id)).unwrap_or_default()
+        run.id_of(step).map(|id| self.of_id(id)).unwrap_or_default()
     }
 
     /// Like [`Self::of`], with the call that gives a helper's line its context.
     pub(crate) fn with_caller(&self, run: &Run, step: StepIndex) -> Vec<SourceLine> {
-        let traced = run.trace.iter().find(|(_, index)| *index == step);
         let mut lines = self.of(run, step);
-        lines.extend(traced.and_then(|(traced, _)| self.caller(traced.id)).cloned());
+        lines.extend(run.id_of(step).and_then(|id| self.caller(id)).cloned());
         lines
     }
 

@@ -4,9 +4,9 @@ use std::{cmp, collections::BTreeSet};
 
 use crate::app::{
     diagnosis::{
+        blame::Cycle,
         explanation::{Advice, Candidate, Explanation, LockedRead, RowLock},
         failed_run::FailedRun,
-        ranking::Cycle,
     },
     judge::{
         comparison::record_diff::Cell,
@@ -23,11 +23,10 @@ use crate::app::{
             sql_tokenizer::Assignment,
         },
         step::{Step, StepIndex},
+        verdict::Verdict,
     },
 };
 
-/// The most stale reads that are shown, and tried with `FOR UPDATE`.
-const READS_MAX: usize = 3;
 /// The most further writes that are shown, if it is unknown which one a read has missed.
 const WRITES_MAX: usize = 2;
 
@@ -64,7 +63,11 @@ impl<'a> StaleRead<'a> {
             run,
             timeline,
             read,
-            write: decided_write(run, cycle).filter(|_| !is_hidden).unwrap_or(read),
+            write: run
+                .failed_write(read)
+                .or_else(|| decided_write(run, cycle))
+                .filter(|_| !is_hidden)
+                .unwrap_or(read),
             missed: out.to,
             victim: timeline.actor(read),
             rival: timeline.actor(out.to),
@@ -78,8 +81,7 @@ impl<'a> StaleRead<'a> {
     /// Adds the steps that every explanation of a stale read shows.
     pub(super) fn complete(self, explanation: Explanation) -> Explanation {
         let Self { timeline, read, write, missed, .. } = self;
-        let mut culprits = BTreeSet::from_iter(self.stale_reads().filter(|_| !self.is_hidden));
-        culprits.extend(&explanation.culprits);
+        let culprits = BTreeSet::from_iter(explanation.culprits.clone());
         let twins = [read, write].into_iter().filter_map(|step| timeline.twin(step));
         let is_alternative = |edge: &&Dependency| {
             let [own, other] = [missed, edge.to].map(|step| &timeline[step].statement);
@@ -101,31 +103,6 @@ impl<'a> StaleRead<'a> {
                 && [edge.from, edge.to].map(|step| self.timeline.actor(step))
                     == [self.victim, self.rival]
         })
-    }
-
-    /// The reads that have missed the same write. Any of them may have supplied the old value.
-    fn stale_reads(self) -> impl Iterator<Item = StepIndex> {
-        let returns_row = move |edge: &Dependency| {
-            let Step { statement, reply, .. } = &self.timeline[edge.from];
-            statement.facts.aggregates.is_empty()
-                && !matches!(reply, Reply::Rows { count: 0, .. })
-                && self.run.graph.has_evidence(edge) >= self.run.graph.has_evidence(&self.out)
-        };
-
-        let is_alike = move |edge: &&Dependency| {
-            edge.to == self.missed
-                && self.timeline.time(edge.from) < self.timeline.time(self.write)
-                && self.timeline[edge.from].is_read()
-                && (edge.from == self.read
-                    || self.timeline[edge.from].statement.routine().is_none())
-                && (returns_row(edge) || !self.has_found_row())
-                && (edge.overlap == Overlap::Certain || self.run.graph.has_evidence(edge))
-        };
-        let mut texts = BTreeSet::new();
-        let reads = self.misses().filter(is_alike).map(|edge| edge.from);
-        reads
-            .filter(move |read| texts.insert(&self.timeline[*read].statement.full_text))
-            .take(READS_MAX)
     }
 
     /// Those of the read, the write and the missed write.
@@ -317,13 +294,32 @@ pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
         // Both rows belong there, so a constraint on the condition would reject a right one.
         let is_transaction = timeline.share_transaction(read, write);
         stale.explain(cause, Advice::LockCommonRow { is_transaction }).trying(stale.serializable())
-    } else if columns.is_empty() || reader.clauses.has_other_filter || reader.tables.len() > 1 {
+    } else if reader.is_by_unique_key || !seeks_one_row(&timeline[read], missed) {
         stale.explain(cause, Advice::LockParentOrConstrain).trying(stale.serializable())
     } else {
         let index = Candidate::UniqueIndex { table: table.clone(), columns: columns.clone() };
         let explanation = stale.explain(cause, Advice::UniqueConstraint { table, columns });
         explanation.trying([index]).trying(stale.serializable())
     })
+}
+
+/// Whether a read looks for one row by equal values. One that lists the inserted values may leave a
+/// further condition to the code, as the list of a ticket's watchers does.
+fn seeks_one_row(Step { statement, reply, .. }: &Step, insert: &Statement) -> bool {
+    let Statement { clauses, tables, facts, .. } = statement;
+    let is_by_equality =
+        !clauses.equalities.is_empty() && !clauses.has_other_filter && tables.len() == 1;
+    let is_limited = ["limit", "exists", "fetch"].iter().any(|word| facts.mentions(word));
+    // What an insert only returns, such as its id, is no value that it lists.
+    let text = insert.full_text.to_lowercase();
+    let inserted = text.split(" returning ").next().unwrap_or_default();
+    let is_listed = |column: &String| {
+        let column = column.to_lowercase();
+        let mut names = inserted.split(|it: char| !it.is_alphanumeric() && it != '_');
+        names.any(|name| name == column) && !clauses.equalities.contains(&column)
+    };
+    let is_list = matches!(reply, Reply::Rows { columns, .. } if columns.iter().any(is_listed));
+    is_by_equality && (is_limited || !is_list)
 }
 
 pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
@@ -367,8 +363,10 @@ pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
     // If both set the same state, such as 'shipped', the harm is in what they do besides.
     let sets_same_state = missed.text == last.text
         && last.clauses.values.first().is_some_and(|value| value.parse::<f64>().is_err());
-    let is_computed =
-        write == back.to && !sets_same_state && last.clauses.assignments.iter().any(is_read);
+    let is_computed = stale.run.harm.verdict != Verdict::Reply
+        && write == back.to
+        && !sets_same_state
+        && last.clauses.assignments.iter().any(is_read);
     let is_lost = stale.run.is_harmful(back.to) || is_computed;
     (stale.overwrites() && missed.target == last.target && is_lost)
         .then(|| with_row_lock(stale, stale.overwrite_cause()))
@@ -397,20 +395,10 @@ fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {
         || reader.facts.aggregates.is_empty()
             && !missed.is_insert()
             && !matches!(timeline[read].reply, Reply::Rows { count: 0, .. });
-    let locked = match stale.stale_reads().any(|other| other != read) {
-        _ if !is_lockable => LockedRead::Additional,
-        true => LockedRead::FirstOfSeveral,
-        false => LockedRead::Stale,
-    };
-    let can_lock = |step: &StepIndex| {
-        is_lockable
-            && timeline[*step].statement.kind == Kind::Read
-            && timeline.share_transaction(*step, last)
-    };
-    let reads = stale.stale_reads().chain([read]).filter(can_lock);
-    let mut locks: Vec<_> =
-        reads.map(|step| Candidate::ForUpdate(timeline[step].statement.label())).collect();
-    locks.dedup();
+    let locked = if is_lockable { LockedRead::Stale } else { LockedRead::Additional };
+    let can_try = is_lockable && is_transaction && reader.kind == Kind::Read;
+    let lock = can_try.then(|| Candidate::ForUpdate(reader.label()));
+
     let is_written_back = |cell: &&Cell| {
         is_lockable
             && writer.target == missed.target
@@ -432,6 +420,6 @@ fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {
     });
     stale
         .explain(cause, advice)
-        .trying(locks)
+        .trying(lock)
         .trying(is_transaction.then_some(Candidate::Serializable))
 }

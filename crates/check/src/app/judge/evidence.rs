@@ -5,8 +5,11 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::app::{
-    judge::outcome::{Outcome, Run},
-    model::history::Event,
+    judge::{
+        outcome::{Outcome, Run},
+        window::Window,
+    },
+    model::{history::Event, verdict::Verdict},
 };
 
 /// A schedule, with the replays that were made because it looked wrong.
@@ -45,6 +48,8 @@ pub(crate) enum Entry {
     Schedule(ScheduleRuns),
     /// The two serial orders were compared with each other.
     Orders,
+    /// That of the finding with this verdict and schedule number.
+    Window((Verdict, usize), Window),
 }
 
 #[derive(Clone, Serialize, Deserialize)]
@@ -89,7 +94,7 @@ impl Entry {
             Self::Schedule(ScheduleRuns { run, replays, controls, .. }) => {
                 controls.iter_mut().chain([run]).chain(replays).collect()
             }
-            Self::Orders => Vec::new(),
+            Self::Orders | Self::Window(..) => Vec::new(),
         }
     }
 }

@@ -238,12 +238,6 @@ impl<'a> Graph<'a> {
         }
     }
 
-    /// Whether the serial run in which a step's operation comes second has no such step, or no whole
-    /// reply to it.
-    pub(crate) fn lacks_serial_twin(&self, step: StepIndex) -> bool {
-        self.nodes[&step].is_stale.is_none()
-    }
-
     /// Of the edges that can pass a value on, those from which a path leads back to their first actor.
     pub(super) fn cyclic_edges(&self) -> impl Iterator<Item = &Dependency> {
         // A lock or a guarded write that is turned down returns no value, and neither does a missing row.
@@ -271,6 +265,23 @@ impl<'a> Graph<'a> {
             let (from, to) = slots(edge);
             is_cut || paths.contains(&(to, from))
         })
+    }
+
+    /// Whether a reader had replaced the value itself before the write that it has missed. Its read
+    /// was then not stale.
+    pub(crate) fn is_superseded(&self, edge: &Dependency) -> bool {
+        let timeline = self.timeline;
+        let replaces = |own: StepIndex| {
+            let is_earlier = self
+                .nodes
+                .get(&own)
+                .and_then(|node| node.visible_at)
+                .is_some_and(|at| at < timeline.time(edge.to));
+            is_earlier
+                && overlap(Access::Write(&timeline[own]), Access::Write(&timeline[edge.to]))
+                    == Overlap::Certain
+        };
+        edge.kind == DependencyKind::ReadWrite && timeline.after(edge.from).any(replaces)
     }
 
     /// Whether a read has missed a write that was committed before the read returned.

@@ -286,6 +286,11 @@ impl History {
         self.performed().filter(move |(it, _)| it.id.actor == role).map(|(_, step)| step)
     }
 
+    /// The pause that would come before this step.
+    pub(crate) fn id_of(&self, step: StepIndex) -> Option<Pause> {
+        self.trace.iter().find(|(_, index)| *index == step).map(|(traced, _)| traced.id)
+    }
+
     /// The step that this pause comes before.
     pub(crate) fn step_at(&self, pause: Pause) -> Option<&Step> {
         self.performed().find(|(it, _)| it.id == pause).map(|(_, step)| step)

@@ -34,8 +34,10 @@ pub(crate) struct Fingerprint {
     pub former_harms: Vec<(Verdict, BTreeSet<String>)>,
     /// The verb and the table of each conflicting statement.
     pub statements: BTreeSet<String>,
-    /// The same for each other cycle through the harm. An entry has none.
-    pub alternatives: BTreeSet<BTreeSet<String>>,
+    /// The same for the step that opens the race window, if that was measured.
+    pub read: Option<String>,
+    /// The same for each read that has missed a write. An entry has none.
+    pub stale_reads: BTreeSet<String>,
     /// The same for every statement of the failing run. An entry has none.
     pub run_statements: BTreeSet<String>,
     /// The class of an unhandled error, and the constraint behind it.
@@ -45,14 +47,22 @@ pub(crate) struct Fingerprint {
 impl Fingerprint {
     /// Whether `other` is this finding, and has not grown.
     pub(crate) fn covers(&self, other: &Self) -> bool {
-        self.covers_harm(other)
-            && (other.statements == self.statements
-                || other.alternatives.contains(&self.statements))
+        let has_same_cause = match (&self.read, &other.read) {
+            (Some(own), Some(read)) => own == read,
+            _ => {
+                let has_stale_read = !self.statements.is_disjoint(&other.stale_reads);
+                self.statements == other.statements
+                    || has_stale_read && self.statements.is_subset(&other.run_statements)
+            }
+        };
+        has_same_cause && self.covers_harm(other)
     }
 
     /// Likewise, if another version of Locklab has blamed other statements of the same run.
     fn covers_run(&self, other: &Self) -> bool {
-        self.covers_harm(other) && self.statements.is_subset(&other.run_statements)
+        let is_measured = self.read.is_some() && other.read.is_some();
+        let occurs = self.statements.is_subset(&other.run_statements);
+        self.covers(other) || !is_measured && occurs && self.covers_harm(other)
     }
 
     fn covers_harm(&self, other: &Self) -> bool {
@@ -77,7 +87,8 @@ impl Fingerprint {
         Self {
             differences: mask(&self.differences),
             statements: mask(&self.statements),
-            alternatives: self.alternatives.iter().map(mask).collect(),
+            read: self.read.as_ref().map(|read| secrets.mask_output(read)),
+            stale_reads: mask(&self.stale_reads),
             run_statements: mask(&self.run_statements),
             former_harms: self
                 .former_harms
@@ -132,9 +143,7 @@ struct EntryTable {
     differences: BTreeSet<String>,
     statements: BTreeSet<String>,
     error: Option<String>,
-    /// The measured read. It restricts only findings with a measurement, so it is skipped here.
-    #[serde(rename = "read")]
-    _read: Option<String>,
+    read: Option<String>,
 }
 
 /// The entries of the file in the working directory, if there is one.
@@ -146,7 +155,7 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
     let file: AcceptedFile = toml_text::parse(NAME, text)?;
     let entry = |table: Spanned<EntryTable>| {
         let line = toml_text::line_number(text, table.span().start);
-        let EntryTable { reason, operations, verdict, differences, statements, error, .. } =
+        let EntryTable { reason, operations, verdict, differences, statements, error, read } =
             table.into_inner();
         AcceptedEntry {
             fingerprint: Fingerprint {
@@ -156,7 +165,8 @@ fn parse(text: &str) -> Result<Vec<AcceptedEntry>, String> {
                 statements,
                 former_operations: None,
                 former_harms: Vec::new(),
-                alternatives: BTreeSet::new(),
+                read,
+                stale_reads: BTreeSet::new(),
                 run_statements: BTreeSet::new(),
                 error,
             },
@@ -195,7 +205,8 @@ fn extended(old: &str, findings: &[(Fingerprint, String)]) -> Result<String, Str
         format!("[{}]", items.iter().map(|item| string(item)).collect::<Vec<_>>().join(", "))
     };
     let mut text = format!("{}\n", old.trim_end_matches('\n'));
-    for (Fingerprint { operations, verdict, differences, statements, error, .. }, title) in findings
+    for (Fingerprint { operations, verdict, differences, statements, read, error, .. }, title) in
+        findings
     {
         text += &format!("\n# {}\n[[finding]]\nreason = \"\"\n", shorten(title, 300));
         text.extend(
@@ -206,6 +217,7 @@ fn extended(old: &str, findings: &[(Fingerprint, String)]) -> Result<String, Str
             array(differences),
             array(statements)
         );
+        text.extend(read.iter().map(|read| format!("read = {}\n", string(read))));
         text.extend(error.iter().map(|error| format!("error = {}\n", string(error))));
     }
     parse(&text).map_err(|_| {
@@ -227,7 +239,8 @@ mod tests {
             statements: set(statements),
             former_operations: None,
             former_harms: Vec::new(),
-            alternatives: BTreeSet::new(),
+            read: None,
+            stale_reads: BTreeSet::new(),
             run_statements: BTreeSet::new(),
             error: None,
         }
@@ -257,8 +270,23 @@ mod tests {
         assert!(!entry.covers_run(&other));
         other.run_statements.extend(entry.statements.clone());
         assert!(entry.covers_run(&other));
-        other.alternatives.insert(entry.statements.clone());
+        other.stale_reads.insert("SELECT a".to_owned());
         assert!(entry.covers(&other));
+    }
+
+    #[test]
+    fn the_read_of_an_entry_counts_only_for_a_measured_finding() {
+        let with_read = |read: Option<&str>| Fingerprint {
+            read: read.map(str::to_owned),
+            ..fingerprint(&["a.n"], &[])
+        };
+        let text = extended(HEADER, &[(with_read(Some("SELECT a")), String::new())]).unwrap();
+        let entry = parse(&text).unwrap().remove(0).fingerprint;
+        assert!(
+            entry.covers_run(&with_read(Some("SELECT a"))) && entry.covers_run(&with_read(None))
+        );
+        assert!(!entry.covers_run(&with_read(Some("SELECT b"))));
+        assert!(with_read(None).covers_run(&with_read(Some("SELECT b"))));
     }
 
     #[test]

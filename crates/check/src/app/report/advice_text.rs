@@ -178,7 +178,7 @@ fn lock_row(advice: &RowLock, dialect: Dialect) -> String {
     let RowLock { read, is_transaction, has_call, joined_table, written_back } = advice;
     let lock = match read {
         LockedRead::Additional => "Before that read, lock a row that both need with `FOR UPDATE`",
-        LockedRead::FirstOfSeveral => "Lock the row with `FOR UPDATE` at its first read",
+
         LockedRead::Stale => "Read the row with `FOR UPDATE`",
     };
     let scope = if *is_transaction { "" } else { ", in one transaction with the write" };

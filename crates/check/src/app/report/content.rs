@@ -214,6 +214,8 @@ pub(super) struct FindingContent {
     pub dependencies: Vec<DependencyContent>,
     pub anomaly: Option<Anomaly>,
     pub cause: Option<String>,
+    /// `None` unless moving the pause has shown the cause.
+    pub measurement: Option<Measurement>,
     pub fix: Option<Fix>,
     /// The value of `--ignore` that hides the differences.
     pub ignore: Option<String>,
@@ -234,6 +236,13 @@ pub(super) struct FindingContent {
     pub is_notable: bool,
 }
 
+#[derive(Debug, Serialize)]
+pub(super) struct Measurement {
+    /// The step that opens the race window, as an index into [`FindingContent::conflict`].
+    pub step: usize,
+    pub text: String,
+}
+
 /// Its ends are indexes into [`FindingContent::conflict`].
 #[derive(Debug, Serialize)]
 pub(super) struct DependencyContent {
@@ -243,6 +252,13 @@ pub(super) struct DependencyContent {
 }
 
 impl FindingContent {
+    /// What the cause rests on.
+    pub(super) fn basis(&self) -> Option<&str> {
+        let blames_read = !self.dependencies.is_empty() && self.id != Verdict::LeaseExpired;
+        let inferred = blames_read.then_some("Not measured: another read may be the cause.");
+        self.measurement.as_ref().map(|it| it.text.as_str()).or(inferred)
+    }
+
     /// The flag that runs it again.
     pub(super) fn replay_flag(&self) -> Option<String> {
         let only =

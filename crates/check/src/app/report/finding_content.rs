@@ -4,34 +4,37 @@ use std::collections::BTreeSet;
 
 use locklab_report::counted;
 
-use crate::app::{
-    diagnosis::{
-        anomalies::Anomaly,
-        explanation::{Candidate, Explanation, FixResult, Trial},
-        source_files::SourceLine,
-    },
-    judge::{
-        comparison::{
-            record::Source,
-            record_diff::{Cell, DiffKind, RecordDiff},
+use crate::{
+    app::{
+        diagnosis::{
+            anomalies::Anomaly,
+            explanation::{Candidate, Explanation, FixResult, Trial},
+            source_files::SourceLine,
         },
-        graph::Dependency,
-        impact::{Impact, Tier},
+        judge::{
+            comparison::{
+                record::Source,
+                record_diff::{Cell, DiffKind, RecordDiff},
+            },
+            graph::Dependency,
+            impact::{Impact, Tier},
+        },
+        model::{
+            statement::{reply::Conflict, sql_facts::Kind},
+            step::{Step, StepIndex},
+            verdict::{Severity, Verdict},
+            word_lists,
+        },
+        project::{operation::Operation, operation_pair::OperationPair},
+        report::{
+            advice_text,
+            content::{DependencyContent, FindingContent, Fix, FixStatus, Line, Measurement},
+            finding_title, masking,
+            transcript::Transcript,
+        },
+        results::finding::{Finding, FollowUp},
     },
-    model::{
-        statement::reply::Conflict,
-        step::StepIndex,
-        verdict::{Severity, Verdict},
-        word_lists,
-    },
-    project::{operation::Operation, operation_pair::OperationPair},
-    report::{
-        advice_text,
-        content::{DependencyContent, FindingContent, Fix, FixStatus},
-        finding_title, masking,
-        transcript::Transcript,
-    },
-    results::finding::{Finding, FollowUp},
+    engine::text::shorten,
 };
 
 const SOURCE_HINT: &str = "For source lines, make the application print the stack trace of an unexpected database error, \
@@ -61,8 +64,13 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
     let dependency = |edge: &Dependency| {
         Some(DependencyContent { kind: edge.kind, from: line(edge.from)?, to: line(edge.to)? })
     };
+    let measurement = diagnosis.opener.and_then(|opener| {
+        let step = conflict.iter().position(|line| line.step == Some(opener))?;
+        Some(Measurement { step, text: measured(finding, opener, &conflict[step]) })
+    });
     FindingContent {
         id: harm.verdict,
+        measurement,
         severity: finding.severity,
         tier: Tier::of(harm),
         operations: operations.names(),
@@ -99,6 +107,28 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         guide: guide(harm.verdict, diagnosis.anomaly, is_exclusive),
         is_fix_pending: finding.follow_up.is_fix_pending,
     }
+}
+
+/// For example, "Measured: if B runs before A's read of orders, this does not happen."
+fn measured(Finding { run, diagnosis, .. }: &Finding, opener: StepIndex, line: &Line) -> String {
+    let Step { slot: victim, statement, .. } = &run.steps[opener];
+    let rival = if run.has_job() {
+        "the others run".to_owned()
+    } else {
+        format!("{} runs", victim.role().other().letter())
+    };
+    // Of the tables of a join, the one that the rival wrote.
+    let missed = diagnosis.cycle.iter().find(|edge| edge.from == opener);
+    let table = missed.and_then(|edge| run.steps[edge.to].statement.target.as_ref());
+    let table = table.filter(|table| statement.tables.contains(*table));
+    let step = match (statement.kind, table, line.action.split_once(' ')) {
+        (Kind::Read, Some(table), _) => format!("read of {table}"),
+        (Kind::Read | Kind::Write, _, Some((verb, object))) => {
+            format!("{} {object}", verb.to_lowercase())
+        }
+        _ => format!("`{}`", shorten(statement.text.trim_start_matches("redis: "), 40)),
+    };
+    format!("Measured: if {rival} before {victim}'s {step}, this does not happen.")
 }
 
 /// `None` if the route only has `*` for a short id of the request line.

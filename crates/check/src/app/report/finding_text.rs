@@ -67,8 +67,12 @@ impl FindingText<'_> {
         if !is_compact {
             writer.blank();
         }
-        if let Some((anomaly, cause)) = finding.anomaly.zip(finding.cause.as_ref()) {
-            writer.paragraph(0, &format!("{anomaly}: {cause}"), Style::new());
+        let cause = finding
+            .anomaly
+            .zip(finding.cause.as_ref())
+            .map(|(anomaly, cause)| format!("{anomaly}: {cause}"));
+        for sentence in cause.as_deref().into_iter().chain(finding.basis()) {
+            writer.paragraph(0, sentence, Style::new());
         }
         // What a refused operation leaves is often harmless, such as an audit row.
         if finding.id == Verdict::Leftover {

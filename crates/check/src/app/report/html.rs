@@ -109,6 +109,7 @@ fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Marku
             @if let Some((anomaly, cause)) = finding.anomaly.zip(finding.cause.as_ref()) {
                 p { b { (anomaly) ":" } " " (linked(cause)) }
             }
+            @if let Some(basis) = finding.basis() { p { (linked(basis)) } }
             @if let Some(fix) = &finding.fix {
                 p.fix {
                     b { (fix.status) ":" } " " (linked(&fix.text))

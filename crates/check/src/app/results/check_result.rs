@@ -100,9 +100,11 @@ impl CheckResult<'_> {
                     && (is_same_run && names_its_error || cause::is_shared(other, finding))
             };
             // A finding may connect several groups.
-            let first =
-                causes.iter().position(|cause| cause.iter().any(is_same)).unwrap_or(causes.len());
-            let joined = causes.extract_if(first.., |cause| cause.iter().any(is_same)).flatten();
+            let is_joined = |cause: &[(Place, &Finding)]| {
+                cause.iter().any(is_same) && !cause::needs_other_fix(cause[0].1, finding)
+            };
+            let first = causes.iter().position(|cause| is_joined(cause)).unwrap_or(causes.len());
+            let joined = causes.extract_if(first.., |cause| is_joined(cause)).flatten();
             let cause = joined.chain([(place, finding)]).collect();
             causes.insert(first, cause);
         }

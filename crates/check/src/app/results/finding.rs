@@ -29,6 +29,8 @@ pub(crate) struct Finding {
     pub schedule_number: usize,
     pub diagnosis: Diagnosis,
     pub fingerprint: Fingerprint,
+    /// The route or the name of the operation whose step opens the race window.
+    pub victim: Option<String>,
     pub follow_up: FollowUp,
 }
 
@@ -37,6 +39,11 @@ impl Finding {
     pub(crate) fn remaining_candidates(&self) -> impl Iterator<Item = &Candidate> {
         let all = self.diagnosis.explanation.iter().flat_map(|explanation| &explanation.candidates);
         all.skip_while(|candidate| matches!(&self.follow_up.fix, FixResult::Tried(best, _) if best != *candidate))
+    }
+
+    /// Identifies it within its pair.
+    pub(crate) fn id(&self) -> (Verdict, usize) {
+        (self.harm.verdict, self.schedule_number)
     }
 
     /// Lower values come first in a report.
@@ -56,8 +63,12 @@ impl Known for Vec<Finding> {
             return true;
         }
         !accepted.is_empty() && {
-            let fingerprint =
-                fingerprint::of(harm, run, &analysis::diagnose(harm, run, baseline), baseline);
+            let fingerprint = fingerprint::of(
+                harm,
+                run,
+                &analysis::diagnose(harm, run, baseline, None),
+                baseline,
+            );
             let has_entry =
                 |it: &Fingerprint| baseline.operations.project.accepted_entry(it).is_some();
             let mut known = accepted.iter().map(|finding| &finding.fingerprint);
@@ -74,6 +85,9 @@ pub(crate) struct FollowUp {
     pub window_end: Option<String>,
     pub sources: SourceLines,
     pub fix: FixResult,
+    /// The verified fix of a finding with the same read, if it leaves this harm.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub refuted_fix: Option<Candidate>,
     /// Whether a further trial may change `fix`.
     #[serde(skip)]
     pub is_fix_pending: bool,

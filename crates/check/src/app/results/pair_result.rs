@@ -19,12 +19,14 @@ use crate::app::{
         pass_gaps, run_gaps, serial_orders,
         suspects::{self, Confirmation},
         tolerances::Excuse,
+        window::{Symptoms, Window},
     },
     model::{
         coverage::Coverage,
         ids::Role,
+        plan::Plan,
         statement::{reply::Conflict, sql_facts::Interior},
-        verdict::Severity,
+        verdict::{Severity, Verdict},
     },
     project::accepted::{AcceptedEntry, Fingerprint},
     results::{
@@ -73,6 +75,8 @@ pub(crate) struct PairResult<'a> {
     /// In the order in which they were found.
     pub findings: Vec<Finding>,
     pub progress: Progress,
+    /// Those of each schedule with one pause that has run.
+    pub symptoms: BTreeMap<Plan, Symptoms>,
     /// In how many schedules an actor waited for something that no server reports.
     pub stalled: usize,
     /// A harm that did not happen again, with its run.
@@ -112,6 +116,7 @@ impl<'a> PairResult<'a> {
             suspect: None,
             findings: Vec::new(),
             progress: Progress::default(),
+            symptoms: BTreeMap::new(),
             stalled: 0,
             unrepeated: None,
             conflicts: BTreeSet::new(),
@@ -126,6 +131,16 @@ impl<'a> PairResult<'a> {
         self.has_closed_procedure |= has_closed_procedure(run);
         run_gaps::add(&mut self.gaps, run);
         let confirmation = suspects::confirm(&self.baseline, schedule, &self.findings);
+        if run.plan.pauses.len() == 1 {
+            let has_passed = matches!(confirmation, Confirmation::Passed(_));
+            let symptoms = if has_passed {
+                Symptoms::default()
+            } else {
+                fingerprint::symptoms(run, &self.baseline)
+            };
+            self.symptoms.insert(run.plan.clone(), symptoms);
+        }
+
         let mut excuse = None;
         if let Confirmation::Passed(judgement) = &confirmation {
             excuse = judgement.excuses.first().copied();
@@ -178,7 +193,29 @@ impl<'a> PairResult<'a> {
     fn add_finding(&mut self, harm: Harm, run: Run, schedule_number: usize) {
         let accepts_all = self.baseline.operations.project.accepts_all;
         self.findings.push(self.finding(harm, run, schedule_number, accepts_all));
-        // The new finding may claim the entry of an earlier one.
+        self.update_severities();
+    }
+
+    /// Explains a finding again, from the step that opens its window.
+    pub(crate) fn add_window(&mut self, id: (Verdict, usize), window: &Window) {
+        if let Some(evidence) = &mut self.baseline.evidence {
+            evidence.entries.push(Entry::Window(id, window.clone()));
+        }
+        if let Some(Finding { harm, run, diagnosis, fingerprint, victim, .. }) =
+            self.findings.iter_mut().rfind(|it| it.id() == id)
+        {
+            *diagnosis = analysis::diagnose(harm, run, &self.baseline, Some(window));
+            *fingerprint = fingerprint::of(harm, run, diagnosis, &self.baseline);
+            let role = Some(window.opener.actor).filter(|role| *role != Role::Worker);
+            *victim =
+                role.and_then(|role| self.baseline.operations.get(role).route()).map(str::to_owned);
+        }
+        self.update_severities();
+    }
+
+    /// One finding may claim the accepted entry of another.
+    fn update_severities(&mut self) {
+        let accepts_all = self.baseline.operations.project.accepts_all;
         for index in 0..self.findings.len() {
             self.findings[index].severity =
                 self.severity(&self.findings[index].fingerprint, accepts_all);
@@ -190,7 +227,11 @@ impl<'a> PairResult<'a> {
     pub(crate) fn accepted_entry(&self, fingerprint: &Fingerprint) -> Option<&'a AcceptedEntry> {
         let project = self.baseline.operations.project;
         let is_claimed = |entry: &AcceptedEntry| {
-            self.findings.iter().any(|other| entry.matches(&other.fingerprint, &project.secrets))
+            let mut others = self.findings.iter().map(|other| &other.fingerprint);
+            others.any(|other| {
+                other.statements == entry.fingerprint.statements
+                    && entry.matches(other, &project.secrets)
+            })
         };
         let mut entries = project.accepted.iter();
         project.accepted_entry(fingerprint).or_else(|| {
@@ -214,7 +255,7 @@ impl<'a> PairResult<'a> {
     }
 
     fn finding(&self, harm: Harm, run: Run, schedule_number: usize, is_accepted: bool) -> Finding {
-        let diagnosis = analysis::diagnose(&harm, &run, &self.baseline);
+        let diagnosis = analysis::diagnose(&harm, &run, &self.baseline, None);
         let fingerprint = fingerprint::of(&harm, &run, &diagnosis, &self.baseline);
         let severity = self.severity(&fingerprint, is_accepted);
         Finding {
@@ -224,6 +265,7 @@ impl<'a> PairResult<'a> {
             schedule_number,
             diagnosis,
             fingerprint,
+            victim: None,
             follow_up: FollowUp::default(),
         }
     }

@@ -158,7 +158,7 @@ fn is_plain_race(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {
         && baseline.operations.iter().all(|(_, operation)| operation.is_request())
         && delay < waits::NEXT_SECOND.as_secs_f64()
         && (harm.differences.is_empty() || !harm.differences.iter().all(has_only_times))
-        && analysis::diagnose(harm, run, baseline).cycle.iter().any(is_read)
+        && analysis::diagnose(harm, run, baseline, None).cycle.iter().any(is_read)
 }
 
 /// Whether an error follows a violated constraint, although the operation had looked for the row
@@ -166,7 +166,7 @@ fn is_plain_race(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {
 fn is_lost_insert(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {
     matches!(harm.verdict, Verdict::Error | Verdict::Constraint)
         && run.conflicts().contains(&Conflict::Constraint)
-        && analysis::diagnose(harm, run, baseline).anomaly == Some(Anomaly::MissingRow)
+        && analysis::diagnose(harm, run, baseline, None).anomaly == Some(Anomaly::MissingRow)
 }
 
 /// Runs each operation that failed alone, with the delays that the pauses have caused it.

@@ -63,7 +63,7 @@ impl FixTrial<'_, '_> {
         Ok(best.map_or(FixResult::Untried, |(candidate, trial)| FixResult::Tried(candidate, trial)))
     }
 
-    async fn apply_and_search(&mut self, candidate: &Candidate) -> Fallible<Trial> {
+    pub(super) async fn apply_and_search(&mut self, candidate: &Candidate) -> Fallible<Trial> {
         let gate = self.runner.testbed.gate().clone();
         match candidate {
             Candidate::ForUpdate(label) => {

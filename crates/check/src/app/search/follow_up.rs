@@ -12,9 +12,16 @@ use crate::{
         results::{
             check_result::{CheckResult, Place},
             finding::Finding,
+            pair_result::PairResult,
         },
         run::runner::Runner,
-        search::{expiry, fix_trial::FixTrial, hook_trial, pairs::Check, source_probe},
+        search::{
+            expiry,
+            fix_trial::FixTrial,
+            hook_trial,
+            pairs::{Check, Placement},
+            source_probe,
+        },
     },
     engine::inconclusive::{Fallible, Inconclusive},
 };
@@ -115,13 +122,39 @@ impl Check<'_> {
         let firsts = self.first_of_each_cause();
         if self.result.recording.is_some() && self.runners.len() > 1 {
             preview(self.result());
-            return self.perform(&[(Task::ShortTrial, &firsts), (Task::FullTrial, &firsts)]).await;
+            self.perform(&[(Task::ShortTrial, &firsts), (Task::FullTrial, &firsts)]).await?;
         }
         self.perform(&[(Task::ShortTrial, &firsts)]).await?;
         for place in firsts {
             if self.result.pairs[place.pair].findings[place.index].follow_up.is_fix_pending {
                 preview(self.result());
                 self.perform(&[(Task::FullTrial, &[place])]).await?;
+            }
+        }
+        self.try_on_members().await
+    }
+
+    /// Tries each verified fix on the other findings of its cause. One that it leaves is reported apart.
+    async fn try_on_members(&mut self) -> Fallible<()> {
+        let mut trials = Vec::new();
+        for cause in self.result.causes() {
+            let Some(fix) = cause[0].1.follow_up.fix.verified() else { continue };
+            let others = cause.iter().filter(|(place, _)| place.pair != cause[0].0.pair);
+            trials.extend(others.map(|(place, _)| (*place, fix.clone())));
+        }
+
+        for (place, fix) in trials {
+            let Placement { job, calibration } = &self.placements[place.pair];
+            let runner = &mut self.runners[*job];
+            runner.calibration.clone_from(calibration);
+            let PairResult { baseline, findings, .. } = &mut self.result.pairs[place.pair];
+            let finding = &mut findings[place.index];
+            let trial = FixTrial { runner, baseline, finding, schedules_max: 0 }
+                .apply_and_search(&fix)
+                .await?;
+            if trial == Trial::StillFails {
+                finding.follow_up.refuted_fix = Some(fix);
+                finding.follow_up.fix = FixResult::Untried;
             }
         }
         Ok(())

@@ -167,11 +167,11 @@ impl SavedResult {
                     Entry::Reference(run) => pair.baseline.add_reference(run),
                     Entry::Schedule(schedule) => pair.add_schedule(&schedule),
                     Entry::Orders => pair.compare_orders(),
+                    Entry::Window(finding, window) => pair.add_window(finding, &window),
                 }
             }
             for (verdict, number, follow_up) in saved.follow_ups {
-                let is_same =
-                    |it: &&mut Finding| (it.harm.verdict, it.schedule_number) == (verdict, number);
+                let is_same = |it: &&mut Finding| it.id() == (verdict, number);
                 if let Some(finding) = pair.findings.iter_mut().find(is_same) {
                     finding.follow_up = follow_up;
                 }

@@ -34,6 +34,7 @@ use crate::{
             runner::Runner,
         },
         search::{
+            bisection,
             confirmation::{self, Suspect},
             expiry,
             explorer::{Depth, Explorer},
@@ -368,6 +369,13 @@ impl Search<'_, '_> {
 
         let known = self.result.findings.len();
         self.result.add_schedule(&schedule);
+        for index in known..self.result.findings.len() {
+            if let Some(window) =
+                Box::pin(bisection::measure(&mut self.runners[0], self.result, index)).await?
+            {
+                self.result.add_window(self.result.findings[index].id(), &window);
+            }
+        }
         self.announce(known);
         Ok(())
     }

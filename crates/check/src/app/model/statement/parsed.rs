@@ -93,6 +93,8 @@ pub(crate) struct Statement {
     /// The table that it changes.
     pub target: Option<String>,
     pub clauses: Clauses,
+    /// Whether its conditions cover a unique index of its main table.
+    pub is_by_unique_key: bool,
     /// If it inserts several rows: for each unique index, the key of each row.
     pub inserted_keys: BTreeMap<String, Vec<Vec<String>>>,
     /// The Redis commands that it runs, each with its first key.
@@ -252,6 +254,12 @@ impl Statement {
                 indexes.iter().map(|index| (index.clone(), sql.inserted_keys(index, parameters)));
             statement.inserted_keys = keys.filter(|(_, keys)| keys.len() > 1).collect();
         }
+        let is_covered = |index: &String| {
+            let mut columns = index.split(',').filter_map(|column| column.split_once(':'));
+            columns.all(|(_, name)| statement.clauses.equalities.contains(&name.to_lowercase()))
+        };
+        let indexes = statement.main_table.as_ref().and_then(|table| catalog.unique.get(table));
+        statement.is_by_unique_key = indexes.into_iter().flatten().any(is_covered);
         statement.footprint = statement.sql_footprint(&parts, catalog);
         statement.footprint.is_unknown |= parsed.iter().any(|it| it.is_truncated);
         let is_target = |word: &&Word| statement.target.as_ref() == Some(&word.name);
