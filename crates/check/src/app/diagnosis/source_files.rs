@@ -108,7 +108,7 @@ fn locate(path: &str, root: &Path) -> Option<(String, bool)> {
 }
 
 /// The path within its package, if a frame is in a driver or an ORM.
-pub(super) fn client(frame: &Frame) -> Option<&str> {
+pub(crate) fn client(frame: &Frame) -> Option<&str> {
     package_path(&frame.file)
         .filter(|path| is_listed(path, CLIENTS) || path.starts_with("django/db/"))
 }

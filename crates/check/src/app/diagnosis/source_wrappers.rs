@@ -15,6 +15,7 @@ use crate::app::{
     project::text_file,
 };
 
+#[derive(Clone)]
 pub(crate) struct StepStack {
     pub id: Pause,
     /// Those of its statement, or else the routine that it calls.

@@ -27,6 +27,7 @@ use crate::{
         },
         project::operation_pair::OperationPair,
         run::{actors::Conditions, probe_cache::CodePath, runner::Runner},
+        testbed::hooks::Hooks,
     },
     engine::inconclusive::Fallible,
 };
@@ -35,6 +36,8 @@ use crate::{
 const LOG_FILES: [&str; 3] = ["log/*.log", "storage/logs/*.log", "var/log/*.log"];
 
 const LOG_MAX: u64 = 1 << 20;
+const NO_HOOK: &str = "Findings may lack source lines, because Locklab's hook did not load. Check that \
+    your command keeps PYTHONPATH, RUBYOPT and PHP's auto_prepend_file, and that PHP has pcntl.";
 
 /// All jobs write the same log files, so only one at a time may inject an error.
 static SHARED_LOGS: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
@@ -50,6 +53,7 @@ pub(super) async fn find(
     }
     let mut stacks = sample(runner, operations, run).await?;
     let mut wanted = Vec::new();
+    let mut printed = Vec::new();
     for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
         wanted.push(traced.id);
         if stacks.iter().any(|stack| stack.id == traced.id) {
@@ -62,8 +66,17 @@ pub(super) async fn find(
         };
         runner.probes.rejections.extend(path.map(|path| (path, frames.clone())));
         let statement = &run.steps[*index].statement;
-        stacks.extend(frames.map(|frames| StepStack::new(traced.id, statement, frames)));
+        printed.extend(frames.map(|frames| StepStack::new(traced.id, statement, frames)));
     }
+
+    // An error without a stack, as in Go, is printed with that of the handler that catches it.
+    let is_of_handler = |stack: &StepStack| {
+        let is_shared = printed
+            .iter()
+            .any(|other| other.id.label != stack.id.label && other.frames == stack.frames);
+        is_shared && stack.frames.iter().all(|frame| source_files::client(frame).is_none())
+    };
+    stacks.extend(printed.iter().filter(|stack| !is_of_handler(stack)).cloned());
     Ok(source_wrappers::source_lines(&stacks, &wanted))
 }
 
@@ -81,6 +94,10 @@ async fn sample(
     let replay = runner.probe(operations, &run.plan, &conditions).await?;
     let programs = Vec::from_iter(runner.testbed.processes.values().flatten());
     let samples = sampler.take().finish(hooks, &programs).await;
+    let has_runtime = programs.iter().flat_map(|program| program.ids()).any(Hooks::can_sample);
+    if samples.is_empty() && has_runtime {
+        runner.testbed.context.notify_once(NO_HOOK);
+    }
     // Without a server, each operation may be in another language.
     if runner.project().serve.is_some() {
         runner.probes.has_hook.get_or_insert(!samples.is_empty());

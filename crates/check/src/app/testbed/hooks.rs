@@ -73,6 +73,13 @@ impl Hooks {
         ["node", "php", "py", "ruby"].iter().any(|runtime| maps.contains(runtime))
     }
 
+    /// Whether a process is an interpreter in which a hook should answer.
+    pub(crate) fn can_sample(process: i32) -> bool {
+        let program = fs::read_link(format!("/proc/{process}/exe")).unwrap_or_default();
+        let name = program.file_name().unwrap_or_default().to_string_lossy();
+        ["php", "python", "ruby"].iter().any(|runtime| name.starts_with(runtime))
+    }
+
     /// Whether the process has a handler for the signal.
     pub(crate) fn is_handled(process: Pid) -> bool {
         let status = fs::read_to_string(format!("/proc/{process}/status")).unwrap_or_default();
