@@ -48,7 +48,7 @@ use crate::{
 };
 use locklab_locks::{
     fault::{Fault, Faults},
-    measure::GaugeGuard,
+    metrics::GaugeGuard,
     token::OwnerToken,
 };
 use locklab_shop::{

@@ -6,8 +6,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use enum_map::EnumMap;
 use strum::VariantArray;
 
-use locklab_locks::{clients::metrics as clients, fault, measure::Definition};
-use locklab_shop::{measure::definitions as def, outcome::Outcome, strategy::StrategyId};
+use locklab_locks::{clients::metrics as clients, fault, metrics::Definition};
+use locklab_shop::{metrics::definitions as def, outcome::Outcome, strategy::StrategyId};
 
 /// Puts the value of a series where it belongs.
 type Read<T> = fn(&mut T, &Labels<'_>, f64);
@@ -251,7 +251,7 @@ impl<'a> Labels<'a> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use locklab_shop::{measure::exporter::Exporter, shop::metrics::ShopMetrics};
+    use locklab_shop::{metrics::exporter::Exporter, shop::metrics::ShopMetrics};
 
     #[test]
     fn scrape_parses_recorded_metrics() {

@@ -20,7 +20,7 @@ use locklab_locks::clients::{
 };
 use locklab_shop::{
     backends::{Backends, Database, redis_acl},
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     stock::sql::tables,
     strategy::server::Backend,
 };

@@ -6,8 +6,8 @@ use enum_map::EnumMap;
 use metrics::Gauge;
 use tokio::time::{self, Duration};
 
-use locklab_locks::measure::Registry;
-use locklab_shop::{backends::Backends, measure::definitions as def, strategy::StrategyId};
+use locklab_locks::metrics::Registry;
+use locklab_shop::{backends::Backends, metrics::definitions as def, strategy::StrategyId};
 
 /// How often strategies are checked. Servers are checked as often.
 const INTERVAL: Duration = Duration::from_secs(1);

@@ -23,7 +23,7 @@ use crate::{
     definitions,
     duration::{self, BareUnit},
     error::BackendError,
-    measure::{GaugeGuard, Kind as MetricKind, Registry},
+    metrics::{GaugeGuard, Kind as MetricKind, Registry},
     step::Step,
 };
 

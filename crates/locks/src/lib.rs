@@ -32,7 +32,7 @@
 //!     clients::{metrics::{BackendMetrics, BackendKind}, redis::{RedisClient, RedisOptions}},
 //!     lease::metrics::LeaseMetrics,
 //!     lock::watchdog::WatchdogLock,
-//!     measure::Registry,
+//!     metrics::Registry,
 //! };
 //!
 //! # async fn example(recorder: Arc<Registry>) -> Result<(), Box<dyn std::error::Error>> {
@@ -232,7 +232,7 @@ mod facade;
 pub mod fault;
 pub mod lease;
 pub mod lock;
-pub mod measure;
+pub mod metrics;
 pub mod name;
 #[doc(hidden)]
 pub mod random;
@@ -281,3 +281,5 @@ pub use self::{
 pub use self::ReleaseOutcome as Release;
 #[doc(hidden)]
 pub use self::clients as wires;
+#[doc(hidden)]
+pub use self::metrics as measure;

@@ -7,7 +7,7 @@ use tokio::time::Duration;
 use crate::lab::HttpLab;
 use locklab_locks::fault::FaultMetrics;
 use locklab_shop::{
-    backends::Backends, measure::exporter::Exporter, shop::Shop, strategy::server::Backend,
+    backends::Backends, metrics::exporter::Exporter, shop::Shop, strategy::server::Backend,
 };
 
 // `Deref` provides these as method calls, but not as paths such as `HttpLab::shop`.

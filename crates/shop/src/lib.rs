@@ -9,6 +9,7 @@ mod compat;
 pub mod history;
 pub mod lock_free;
 pub mod measure;
+pub mod metrics;
 pub use locklab_parsers::number;
 pub mod order;
 pub mod outcome;

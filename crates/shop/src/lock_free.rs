@@ -33,7 +33,7 @@ use crate::{
 use locklab_locks::{
     fault::FaultMetrics,
     lease::{Lease, release::ReleaseQueue},
-    measure::Registry,
+    metrics::Registry,
 };
 
 /// What strategies are built from.

@@ -1,11 +1,12 @@
-//! Metric definitions and export, clocks, and statistics.
+//! Clocks, CPU time and statistics.
 
 pub mod clock;
 pub mod cpu;
-pub mod definitions;
-pub mod exporter;
 pub mod revision;
-pub mod runtime;
 pub mod sample;
 
 pub use locklab_proc as proc;
+
+// Former paths, kept for compatibility. Do not use them in new code.
+#[doc(hidden)]
+pub use crate::metrics::{definitions, exporter, runtime};

@@ -121,7 +121,7 @@ mod tests {
     use locklab_locks::fault::FaultMetrics;
 
     use super::*;
-    use crate::measure::exporter::Exporter;
+    use crate::metrics::exporter::Exporter;
 
     #[test]
     fn orders_with_faults_or_extensions_do_not_share_leases() {

@@ -10,7 +10,7 @@ use locklab_locks::{
     },
     fault::FaultMetrics,
     lease::{manager::LockManager, metrics::LeaseMetrics, release},
-    measure::Registry,
+    metrics::Registry,
 };
 use locklab_shop::{
     backends::Backends,

@@ -8,7 +8,7 @@ use std::{
 use futures_util::future::join_all;
 use locklab_locks::{
     fault::Faults,
-    measure,
+    metrics::nowhere,
     random::RandomSource,
     token::OwnerToken,
     wait::{RetryOptions, RetryPolicy},
@@ -131,7 +131,7 @@ impl<'a> Simulation<'a> {
             servers: plan.servers,
             blunder: bug,
             records,
-            registry: measure::nowhere(),
+            registry: nowhere(),
         };
         let mut processes = Vec::with_capacity(case.processes);
         // Each recorder reads the real clock on creation. Creating all at once keeps the timestamps

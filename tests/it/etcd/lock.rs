@@ -12,7 +12,7 @@ use locklab_locks::{
     error::BackendError,
     lock::{Attempt, Lock, WaitLimit, etcd::EtcdLock},
 };
-use locklab_shop::{measure::exporter::Exporter, product::Product};
+use locklab_shop::{metrics::exporter::Exporter, product::Product};
 use nix::sys::signal::Signal;
 use tokio::{
     io::{AsyncBufReadExt, BufReader},

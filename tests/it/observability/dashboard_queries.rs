@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use locklab_shop::{measure::exporter, strategy::table::STRATEGIES};
+use locklab_shop::{metrics::exporter, strategy::table::STRATEGIES};
 use serde_json::Value;
 
 use crate::support::{

@@ -11,7 +11,7 @@ use futures_util::future::join;
 use locklab_cli::Cli;
 use locklab_locks::clients::metrics::{BackendKind, Op};
 use locklab_server::lab::HttpLab;
-use locklab_shop::{backends::version::ServerVersion, measure::exporter::Exporter};
+use locklab_shop::{backends::version::ServerVersion, metrics::exporter::Exporter};
 use procfs::process::Process;
 use serde_json::Value;
 use sqlx::Executor;

@@ -9,7 +9,7 @@ use locklab_locks::{
         tls::TlsFiles,
     },
     lock::redlock::RedlockLock,
-    measure,
+    metrics::nowhere,
     wait::Waitable,
 };
 use locklab_shop::{outcome::Outcome, product::Product, strategy::StrategyId};
@@ -91,7 +91,7 @@ async fn non_voting_node_does_not_count_as_free() {
         are_new: false,
         prefix: Prefix::default(),
     };
-    let connected = RedlockClient::connect(&options, &measure::nowhere()).await.unwrap();
+    let connected = RedlockClient::connect(&options, &nowhere()).await.unwrap();
     let lock = RedlockLock::new(Arc::new(connected));
     let is_free = async || lock.time_left(&product).await.unwrap() == Some(Duration::ZERO);
     assert!(is_free().await);

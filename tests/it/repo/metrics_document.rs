@@ -1,7 +1,7 @@
 //! `docs/metrics.md` matches the metrics that the server exports.
 
-use locklab_locks::measure::{Definition, Kind};
-use locklab_shop::measure::exporter;
+use locklab_locks::metrics::{Definition, Kind};
+use locklab_shop::metrics::exporter;
 use std::{
     collections::{BTreeMap, BTreeSet},
     fs,

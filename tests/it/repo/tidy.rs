@@ -5,7 +5,7 @@ mod imports;
 use std::path::Path;
 
 use locklab_shop::{
-    measure::exporter,
+    metrics::exporter,
     strategy::{Family, table::STRATEGIES},
 };
 

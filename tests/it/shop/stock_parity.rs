@@ -14,7 +14,7 @@ use locklab_locks::{
     error::BackendError,
 };
 use locklab_shop::{
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     outcome::Outcome,
     product::Product,
     stock::{

@@ -3,7 +3,7 @@
 use futures_util::{FutureExt, future::try_join_all};
 use locklab_locks::{clients::metrics::Op, token::OwnerToken};
 use locklab_shop::{
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     product::Product,
     stock::{Stock, WriteOutcome, ledger::Sale, sql::SqlStock},
 };

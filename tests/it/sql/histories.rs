@@ -5,7 +5,7 @@ use std::sync::Arc;
 use locklab_locks::clients::redis::RedisMode;
 use locklab_shop::{
     history::recorder,
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     product::Product,
     stock::{sql::SqlStock, stores::Stocks},
     strategy::server::Store,

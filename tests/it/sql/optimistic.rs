@@ -3,7 +3,7 @@
 use futures_util::future::join_all;
 use locklab_locks::{clients::metrics::Op, error::BackendError, step::Step};
 use locklab_shop::{
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     product::Product,
     stock::sql::{ReadMode, Transaction},
     strategy::{Strategy, server::Store},

@@ -14,7 +14,7 @@ use locklab_locks::{
     },
     error::BackendError,
 };
-use locklab_shop::{measure::exporter::Exporter, stock::sql::tables};
+use locklab_shop::{metrics::exporter::Exporter, stock::sql::tables};
 use nix::{
     sys::signal::{self, Signal},
     unistd::Pid,

@@ -15,7 +15,7 @@ use locklab_locks::{
     },
     wait::{RetryOptions, RetryPolicy},
 };
-use locklab_shop::measure::exporter::Exporter;
+use locklab_shop::metrics::exporter::Exporter;
 use tokio::time::{self, Duration, Instant};
 
 use crate::support::{

@@ -4,7 +4,7 @@ use std::process::{Child, Command, Stdio};
 
 use locklab_locks::lock::{postgres_advisory::Advisory, sql_session::SessionLockSql};
 use locklab_shop::{
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     product::Product,
     stock::{Stock, sql::SqlStock},
 };

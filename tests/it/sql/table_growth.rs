@@ -2,7 +2,7 @@
 //! with the number of unrelated tables.
 
 use locklab_shop::{
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     stock::{Stock, sql::SqlStock},
 };
 use serde_json::json;

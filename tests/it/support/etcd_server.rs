@@ -7,7 +7,7 @@ use locklab_locks::clients::{
     metrics::BackendKind,
     tls::TlsFiles,
 };
-use locklab_shop::measure::exporter::Exporter;
+use locklab_shop::metrics::exporter::Exporter;
 use std::sync::Arc;
 
 use etcd_client::{Client, DeleteOptions, GetOptions};

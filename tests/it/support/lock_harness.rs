@@ -24,7 +24,7 @@ use locklab_shop::{
     backends::Backends as Clients,
     history::recorder,
     lock_free::Dependencies,
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     order::Order,
     product::Product,
     shop::{Shop, factory::StrategyImpl},

@@ -1,7 +1,7 @@
 //! Checks the PromQL of dashboards and rules, and extracts the names that it refers to.
 
-use locklab_locks::measure::Kind;
-use locklab_shop::measure::exporter;
+use locklab_locks::metrics::Kind;
+use locklab_shop::metrics::exporter;
 use std::{collections::BTreeSet, process::Command};
 
 use serde_json::Value;

@@ -13,7 +13,7 @@ use locklab_locks::{
     lock::{Claim, Lock},
     token::OwnerToken,
 };
-use locklab_shop::{backends::Backends, measure::exporter::Exporter, product::Product};
+use locklab_shop::{backends::Backends, metrics::exporter::Exporter, product::Product};
 use tokio::time::{self, Duration};
 
 use crate::support::{

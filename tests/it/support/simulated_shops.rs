@@ -11,7 +11,7 @@ use locklab_locks::{
 };
 use locklab_shop::{
     history::recorder,
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::{Item, Product},

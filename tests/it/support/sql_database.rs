@@ -1,7 +1,7 @@
 //! Helpers for either database: its status in Locklab, and purchases from it.
 
 use futures_util::future::join_all;
-use locklab_shop::{backends, measure::exporter::Exporter, strategy::table::STRATEGIES};
+use locklab_shop::{backends, metrics::exporter::Exporter, strategy::table::STRATEGIES};
 use nix::sys::signal::Signal;
 use reqwest::StatusCode;
 

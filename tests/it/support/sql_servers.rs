@@ -12,7 +12,7 @@ use locklab_locks::{
 };
 use locklab_shop::{
     backends::Database,
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
     stock::sql::tables,
     strategy::{Family, Strategy, server::Store, table::STRATEGIES},
 };

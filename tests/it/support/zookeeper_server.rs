@@ -10,7 +10,7 @@ use locklab_locks::{
     },
     token::OwnerToken,
 };
-use locklab_shop::measure::exporter::Exporter;
+use locklab_shop::metrics::exporter::Exporter;
 use std::sync::{Arc, LazyLock};
 
 use tokio::{

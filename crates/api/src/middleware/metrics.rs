@@ -16,7 +16,7 @@ use strum::IntoStaticStr;
 use tokio::time::Duration;
 
 use crate::middleware::security::MUTATING_ROUTES;
-use locklab_shop::measure::{definitions as def, exporter::Exporter};
+use locklab_shop::metrics::{definitions as def, exporter::Exporter};
 
 /// Why a purchase was shed: rejected or aborted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Enum, IntoStaticStr)]

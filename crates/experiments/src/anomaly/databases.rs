@@ -17,7 +17,7 @@ use locklab_locks::clients::{
 };
 use locklab_shop::{
     backends::version::{self, ServerVersion},
-    measure::exporter::Exporter,
+    metrics::exporter::Exporter,
 };
 
 /// The pool size: three buyers, plus monitoring sessions.

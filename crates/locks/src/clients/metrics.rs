@@ -12,7 +12,7 @@ use tokio::time::{Duration, Instant};
 use crate::{
     clients::circuit::{self, Circuit},
     definitions,
-    measure::{self, Kind, Registry},
+    metrics::{Kind, Registry, nowhere},
 };
 
 /// A command on loopback takes 70 µs. One of the bounds is the default timeout of 500 ms. A
@@ -202,7 +202,7 @@ impl BackendMetrics {
     /// Metrics that are not recorded.
     #[must_use]
     pub fn noop(kind: BackendKind, name: &'static str) -> Arc<Self> {
-        Arc::new(Self::new(&measure::nowhere(), kind, name))
+        Arc::new(Self::new(&nowhere(), kind, name))
     }
 
     /// The metrics for the client of one node of the cluster that these are about. Both count in

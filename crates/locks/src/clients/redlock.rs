@@ -32,7 +32,7 @@ use crate::{
     },
     definitions,
     error::BackendError,
-    measure::{Kind, Registry},
+    metrics::{Kind, Registry},
     random::RandomSource,
 };
 

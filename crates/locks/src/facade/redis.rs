@@ -16,7 +16,7 @@ use crate::{
         safe::{KeyLock, KeyLockVariant, Safe},
         watchdog::Watchdog,
     },
-    measure,
+    metrics::nowhere,
 };
 
 impl Locks {
@@ -77,7 +77,7 @@ impl Locks {
     /// files cannot be used.
     pub async fn redlock(nodes: impl Into<RedlockOptions>) -> Result<Self, InvalidNodes> {
         let options: RedlockOptions = nodes.into();
-        let nodes = RedlockClient::connect(&options, &measure::nowhere()).await?;
+        let nodes = RedlockClient::connect(&options, &nowhere()).await?;
         Ok(Self::new(RedlockLock::new(Arc::new(nodes)), LeaseMetrics::noop()))
     }
 }

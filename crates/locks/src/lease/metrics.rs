@@ -7,7 +7,7 @@ use strum::IntoStaticStr;
 use super::release::OrphanCause;
 use crate::{
     definitions,
-    measure::{Kind, Registry},
+    metrics::{Kind, Registry},
 };
 
 definitions! {

@@ -6,7 +6,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::http::{multi_process::Fleet, races::Races, ui::live_data::Live};
 use locklab_api::{limits::single_flight::SingleFlight, state::ApiState};
-use locklab_shop::measure::exporter::Exporter;
+use locklab_shop::metrics::exporter::Exporter;
 
 pub struct App {
     pub api: Arc<ApiState>,

@@ -20,14 +20,15 @@ use crate::{
         lease::UNKNOWN,
         writer::{Message, RecorderTask},
     },
-    measure::{clock, definitions::HISTORY_DROPPED, proc},
+    measure::{clock, proc},
+    metrics::definitions::HISTORY_DROPPED,
     order::{Order, lease_owners::LeaseOwners, log::LogRateLimit},
     product::Product,
     run_id::RunId,
     stock::{PendingRecord, ledger::Generation},
     strategy::{StrategyId, server::Store},
 };
-use locklab_locks::{lease::suspension::Suspension, measure::Registry, token::OwnerToken};
+use locklab_locks::{lease::suspension::Suspension, metrics::Registry, token::OwnerToken};
 
 /// How many records may wait to be sent to one store.
 const QUEUE_MAX: usize = 16_384;
@@ -344,7 +345,7 @@ mod tests {
     use tokio::time::Duration;
 
     use super::*;
-    use crate::measure::exporter::Exporter;
+    use crate::metrics::exporter::Exporter;
 
     /// The clocks of stores and of other processes go on meanwhile, and leases run out.
     #[test]

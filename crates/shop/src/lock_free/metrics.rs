@@ -3,8 +3,8 @@
 use enum_map::EnumMap;
 use metrics::{Counter, Gauge};
 
-use crate::{measure::definitions as def, stock::ledger::Sold};
-use locklab_locks::{lock::ReleaseOutcome, measure::Registry};
+use crate::{metrics::definitions as def, stock::ledger::Sold};
+use locklab_locks::{lock::ReleaseOutcome, metrics::Registry};
 
 /// Metrics of the sales of one strategy.
 pub struct SaleMetrics {

@@ -8,12 +8,12 @@ use metrics::Counter;
 
 use crate::{
     backends::Backends,
-    measure::definitions as def,
+    metrics::definitions as def,
     product::Item,
     stock::{Stock, ledger::Sold},
     strategy::StrategyId,
 };
-use locklab_locks::measure::Registry;
+use locklab_locks::metrics::Registry;
 
 /// The counter of oversold units for each strategy that is configured.
 pub struct Oversells(EnumMap<StrategyId, Option<Counter>>);

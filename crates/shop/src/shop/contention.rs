@@ -12,11 +12,11 @@ use parking_lot::Mutex;
 use tokio::time::Instant;
 
 use crate::{
-    measure::definitions as def,
+    metrics::definitions as def,
     product::{Item, Product},
     strategy::{Family, StrategyId},
 };
-use locklab_locks::measure::{NOWHERE, Registry};
+use locklab_locks::metrics::{NOWHERE, Registry};
 
 /// The registry for the lock metrics of a strategy. A strategy that grants no lease gets one that
 /// discards everything, so that it has no such series.
@@ -212,7 +212,7 @@ pub use self::ContentionTracker as Presence;
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::measure::exporter::Exporter;
+    use crate::metrics::exporter::Exporter;
 
     fn presence() -> (Exporter, ContentionTracker) {
         let exporter = Exporter::default();

@@ -18,7 +18,7 @@ use locklab_locks::{
         Lock, constructors, mutex::ProcessMutex, none::NoLock, prefixed::Prefixed,
         redlock::RedlockLock,
     },
-    measure::{NOWHERE, Registry},
+    metrics::{NOWHERE, Registry},
 };
 
 /// A strategy that is ready to use, or the reason why it is not.

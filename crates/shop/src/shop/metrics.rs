@@ -8,12 +8,12 @@ use tokio::time::Duration;
 use super::contention::{ContentionTracker, lock_metrics_registry};
 use crate::{
     lock_free::metrics::SaleMetrics,
-    measure::definitions as def,
+    metrics::definitions as def,
     outcome::{Outcome, Violation},
     strategy::{Strategy, StrategyId},
 };
 use locklab_locks::{
-    error::BackendError, lock::ReleaseOutcome, measure::Registry, wait::RetryPolicy,
+    error::BackendError, lock::ReleaseOutcome, metrics::Registry, wait::RetryPolicy,
 };
 
 /// How an attempt to get a lock ended; or an acquisition, which ends like its last attempt.

@@ -19,7 +19,7 @@ use super::{
 };
 use crate::{
     lock_free::Dependencies,
-    measure::definitions as def,
+    metrics::definitions as def,
     order::{Order, receipt::Receipt},
     outcome::Outcome,
     product::{Item, Product},

@@ -2,9 +2,9 @@
 
 use locklab_locks::{
     fault::{FAULTS_MAX, PAUSE_MAX},
-    measure::Kind,
+    metrics::Kind,
 };
-use locklab_shop::measure::exporter;
+use locklab_shop::metrics::exporter;
 
 /// The largest `wait` and `delay`, in seconds.
 const WAIT: f64 = 60.0;

@@ -151,12 +151,12 @@ macro_rules! definitions {
     ($($constant:ident: $name:literal, $kind:expr, $help:literal;)*) => {
         $(
             #[doc = $help]
-            pub const $constant: $crate::measure::Definition =
-                $crate::measure::Definition { name: $name, kind: $kind, help: $help };
+            pub const $constant: $crate::metrics::Definition =
+                $crate::metrics::Definition { name: $name, kind: $kind, help: $help };
         )*
 
         /// Every metric that is declared here.
-        pub const DEFINITIONS: &[&$crate::measure::Definition] = &[$(&$constant),*];
+        pub const DEFINITIONS: &[&$crate::metrics::Definition] = &[$(&$constant),*];
     };
 }
 

@@ -5,14 +5,15 @@ use std::sync::Arc;
 use metrics::{Counter, Gauge, Histogram, Key, KeyName, Metadata, Recorder, SharedString, Unit};
 use metrics_exporter_prometheus::{Matcher, PrometheusBuilder, PrometheusRecorder};
 
-use super::{definitions as def, revision, runtime};
+use super::{definitions as def, runtime};
+use crate::measure::revision;
 use locklab_locks::{
     clients::{
         metrics::{BACKEND_REQUEST_DURATION, BackendKind, BackendMetrics},
         redlock,
     },
     fault, lease,
-    measure::{Definition, Kind, Registry},
+    metrics::{Definition, Kind, Registry},
 };
 
 /// All metrics: those of the server, and those of the locks that it uses.

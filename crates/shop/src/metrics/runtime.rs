@@ -7,7 +7,7 @@ use metrics_process::collector;
 use tokio::{runtime::Handle, time::Duration};
 
 use super::definitions as def;
-use locklab_locks::measure::{Definition, Kind};
+use locklab_locks::metrics::{Definition, Kind};
 
 /// All values that are known, in the text format of Prometheus.
 pub fn render() -> String {

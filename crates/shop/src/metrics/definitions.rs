@@ -1,7 +1,7 @@
 //! Metric definitions for purchases, client-side lock behaviour, the server and its process, one
 //! constant each. Locks and backend clients define their own metrics, in `crates/locks`.
 
-use locklab_locks::{definitions, measure::Kind};
+use locklab_locks::{definitions, metrics::Kind};
 
 /// Buckets for waits and holds, in seconds: from half the round trip of a command to beyond the
 /// longest purchase (60 s of waiting, 60 s of work, and eight pauses of 60 s). The default ttl,
