@@ -94,7 +94,7 @@ macro_rules! takes_writes {
 
 /// The first bytes of the SHA-256 of a text, as this many hexadecimal digits.
 fn digest(text: &str, digits: usize) -> String {
-    Sha256::digest(text).iter().take(digits / 2).map(|byte| format!("{byte:02x}")).collect()
+    hex::encode(&Sha256::digest(text)[..digits / 2])
 }
 
 /// The name of the lock that announces a reset of the lock `name`.
