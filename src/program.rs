@@ -1,5 +1,7 @@
 //! Parses the command line, builds the Tokio runtime, and dispatches the subcommand.
 
+mod invocation;
+
 use std::{
     env,
     io::{self, IsTerminal, Write},
@@ -7,7 +9,6 @@ use std::{
     thread,
 };
 
-use clap::ArgMatches;
 use parking_lot::Mutex;
 use tokio::{
     runtime::{Builder, Runtime},
@@ -16,7 +17,8 @@ use tokio::{
 use tokio_util::sync::CancellationToken;
 use tracing::Level;
 
-use locklab_cli::{Cli, Command, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat};
+use self::invocation::Invocation;
+use locklab_cli::{Cli, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat};
 use locklab_lab::http_client;
 use locklab_scenarios::{ScenarioError, check, check_app, run_anomalies};
 use locklab_server::{
@@ -49,10 +51,15 @@ pub fn run() -> ExitCode {
             return if clap_error.use_stderr() { EXIT_USAGE.into() } else { ExitCode::SUCCESS };
         }
     };
-    if let Some(Err(code)) = matches.subcommand_matches(check_app::NAME).map(check_app::isolate) {
+
+    let invocation = Invocation::new(cli.command.as_ref(), &matches);
+    if let Invocation::CheckApp(args) = invocation
+        && let Err(code) = check_app::isolate(args)
+    {
         return code.into();
     }
-    let runtime = reexec.and_then(|()| check_thread_limit()).and_then(|()| runtime(&cli));
+    let runtime =
+        reexec.and_then(|()| check_thread_limit()).and_then(|()| runtime(&invocation, &cli.config));
     let runtime = match runtime {
         Ok(runtime) => runtime,
         Err(error) => {
@@ -61,7 +68,7 @@ pub fn run() -> ExitCode {
             return EXIT_FAILURE.into();
         }
     };
-    let code = runtime.block_on(run_command(cli, &matches));
+    let code = runtime.block_on(run_command(invocation, &cli.config));
     runtime.shutdown_timeout(RUNTIME_SHUTDOWN_TIMEOUT);
     code
 }
@@ -101,49 +108,51 @@ const REPORT_TIMEOUT: Duration = Duration::from_secs(5);
 const APP_REPORT_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Builds the Tokio runtime for the command.
-fn runtime(cli: &Cli) -> io::Result<Runtime> {
-    let workers = usize::from(cli.config.workers);
-    match cli.command {
+fn runtime(invocation: &Invocation<'_>, config: &Config) -> io::Result<Runtime> {
+    use Invocation::{Check, CheckApp, Member, Serve};
+    let workers = usize::from(config.workers);
+    match invocation {
         // A single thread lets all ready purchases queue their commands, which are then pipelined
         // in one write. With several threads, each command is its own write, which also costs the
         // backend. Slow work runs on the blocking pool.
-        None | Some(Command::Serve | Command::Member(_)) if workers == 1 => {
+        Serve | Member(_) | Check(_) | CheckApp(_) if workers == 1 => {
             Builder::new_current_thread().enable_all().build()
         }
-        None | Some(Command::Serve | Command::Member(_)) => {
+        Serve | Member(_) | Check(_) | CheckApp(_) => {
             Builder::new_multi_thread().worker_threads(workers).enable_all().build()
         }
         // Buyers of a scenario race each other on all cores.
-        Some(_) => Runtime::new(),
+        _ => Runtime::new(),
     }
 }
 
-async fn run_command(cli: Cli, matches: &ArgMatches) -> ExitCode {
-    let config = cli.config;
-    let command = cli.command.unwrap_or(Command::Serve);
-    let result = match command {
-        Command::Serve => match matches.subcommand() {
-            Some((name @ (check::NAME | check_app::NAME), args)) => {
-                let run = if name == check::NAME { check::run } else { check_app::run };
-                let timeout = if name == check::NAME { REPORT_TIMEOUT } else { APP_REPORT_TIMEOUT };
-                run_scenario(&config, timeout, async |config| run(config, args).await).await
-            }
-            _ => server_exit(run_server(&config, None).await),
-        },
-        Command::Member(args) => server_exit(run_server(&config, Some(&args)).await),
-        Command::Completions(args) => command_exit(print(&args.script(&command_line()))),
-        Command::Man(args) => {
+async fn run_command(invocation: Invocation<'_>, config: &Config) -> ExitCode {
+    let result = match invocation {
+        Invocation::Serve => server_exit(run_server(config, None).await),
+        Invocation::Member(args) => server_exit(run_server(config, Some(args)).await),
+        Invocation::Check(args) => {
+            run_scenario(config, REPORT_TIMEOUT, async |config| check::run(config, args).await)
+                .await
+        }
+        Invocation::CheckApp(args) => {
+            let run = async |config: &Config| check_app::run(config, args).await;
+            run_scenario(config, APP_REPORT_TIMEOUT, run).await
+        }
+        Invocation::Anomaly(args) => {
+            let run = async |config: &Config| run_anomalies(config, args).await;
+            run_scenario(config, REPORT_TIMEOUT, run).await
+        }
+        Invocation::Scenario(requested) => {
+            let run = async |config: &Config| scenario::run(config, requested).await;
+            run_scenario(config, REPORT_TIMEOUT, run).await
+        }
+        Invocation::Completions(args) => command_exit(print(&args.script(&command_line()))),
+        Invocation::Man(args) => {
             command_exit(args.write(&command_line()).and_then(|page| print(&page)))
         }
-        Command::Healthcheck => command_exit(http_client::check(config.listen).await),
-        Command::Scenario(requested) => {
-            let run = async |config: &Config| match matches.subcommand_matches("anomaly") {
-                Some(args) => run_anomalies(config, args).await,
-                None => scenario::run(config, &requested).await,
-            };
-            run_scenario(&config, REPORT_TIMEOUT, run).await
-        }
+        Invocation::Healthcheck => command_exit(http_client::check(config.listen).await),
     };
+
     let code = result.unwrap_or_else(|(message, code)| {
         // A JSON log should also contain the reason for the exit.
         if config.log_format == LogFormat::Json && tracing::enabled!(Level::ERROR) {
