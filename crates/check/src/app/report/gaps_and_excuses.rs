@@ -129,6 +129,8 @@ fn limit(pairs: &[&PairResult<'_>]) -> &'static str {
         "an interruption"
     } else if any(|pair| pair.progress.is_out_of_time) {
         "--time"
+    } else if any(|pair| pair.progress.has_expired) {
+        "an expired recording"
     } else if any(|pair| {
         pair.is_saturated() || pair.baseline.operations.is_retry && pair.failures().next().is_some()
     }) {

@@ -62,6 +62,9 @@ pub(crate) struct Progress {
     /// Whether the schedule of `--replay` applied, so that no other ran.
     pub is_replay: bool,
     pub is_out_of_time: bool,
+    /// Whether one of its recorded requests stopped working before the search had ended.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub has_expired: bool,
     /// Whether a schedule has run, but was not judged yet.
     pub has_suspect: bool,
     /// True until the search has come to its end.

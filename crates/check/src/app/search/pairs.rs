@@ -171,8 +171,9 @@ impl<'a> Check<'a> {
             let Turn { operations, mut result, end, job, calibration, .. } = turn;
             let calibration = calibration.unwrap_or_default();
             is_complete &= end.is_some();
-            if let Some(pair) = result.as_mut().filter(|_| end.is_none()) {
-                pair.progress.is_out_of_time = is_time_up;
+            if let Some(pair) = &mut result {
+                pair.progress.is_out_of_time |= is_time_up && end.is_none();
+                pair.progress.has_expired = matches!(end, Some(End::Expired(_)));
             }
             let begun = result.as_mut().filter(|pair| pair.schedules() > 0 || !is_time_up);
             match (end, begun) {
