@@ -238,6 +238,11 @@ impl<'a> Graph<'a> {
         }
     }
 
+    /// Whether the run has more steps than were connected, so that any step may be part of a cycle.
+    pub(super) fn is_partial(&self) -> bool {
+        self.nodes.len() == STEPS_MAX
+    }
+
     /// Of the edges that can pass a value on, those from which a path leads back to their first actor.
     pub(super) fn cyclic_edges(&self) -> impl Iterator<Item = &Dependency> {
         // A lock or a guarded write that is turned down returns no value, and neither does a missing row.
@@ -259,11 +264,10 @@ impl<'a> Graph<'a> {
                 sources.flat_map(|(from, _)| targets().map(|(_, to)| (*from, *to))).collect();
             paths.extend(longer);
         }
-        // The path may lead through the steps that were left out.
-        let is_cut = self.nodes.len() == STEPS_MAX;
+
         edges.filter(move |edge| {
             let (from, to) = slots(edge);
-            is_cut || paths.contains(&(to, from))
+            paths.contains(&(to, from))
         })
     }
 

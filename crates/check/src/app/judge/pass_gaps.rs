@@ -40,20 +40,32 @@ pub(crate) fn add(gaps: &mut Gaps, baseline: &Baseline<'_>, run: &Run) {
     if run.plan.pauses.is_empty() || !has_generated_key && !has_loose_cell {
         return;
     }
+
+    let (reads, writes) = cyclic_steps(baseline, run);
+    if has_generated_key && !reads.is_empty() {
+        gap::add(gaps, Gap::UncomparedValue, ["a Redis key with a generated name".to_owned()]);
+    }
+    gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run, &reads, &writes));
+}
+
+/// The reads and the writes that may be part of a cycle.
+fn cyclic_steps<'a>(baseline: &Baseline<'_>, run: &'a Run) -> (Vec<&'a Step>, Vec<&'a Step>) {
     let timeline = Timeline::new(run);
+    let graph = Graph::new(&timeline, baseline);
+    if graph.is_partial() {
+        return run.steps.iter().partition(|step| !step.has_effect());
+    }
+
     let mut reads = Vec::new();
     let mut writes = Vec::new();
-    for Dependency { kind, from, to, .. } in Graph::new(&timeline, baseline).cyclic_edges() {
+    for Dependency { kind, from, to, .. } in graph.cyclic_edges() {
         match kind {
             DependencyKind::ReadWrite => reads.push(&run.steps[*from]),
             DependencyKind::WriteRead => reads.push(&run.steps[*to]),
             DependencyKind::WriteWrite => writes.extend([&run.steps[*from], &run.steps[*to]]),
         }
     }
-    if has_generated_key && !reads.is_empty() {
-        gap::add(gaps, Gap::UncomparedValue, ["a Redis key with a generated name".to_owned()]);
-    }
-    gap::add(gaps, Gap::StaleWrite, loose_cells(&matching, run, &reads, &writes));
+    (reads, writes)
 }
 
 /// The cells in which the `reads` and `writes` of a cycle could have left a wrong value that matches:
