@@ -49,23 +49,32 @@ impl Store {
     /// The sum of the entries, and their ids as literals.
     async fn read_log(&mut self) -> Fallible<(RowDelta, Vec<String>)> {
         let id = self.database.queries().log_id;
-        let sql = format!("SELECT {id}, relation, delta, image FROM {}", self.database.log());
+        let sql = format!(
+            "SELECT {id}, relation, delta, image FROM {} WHERE relation >= 0",
+            self.database.log()
+        );
         let mut delta = RowDelta::default();
         let mut ids = Vec::new();
         let mut size = 0;
+        let mut is_readable = true;
         let add = |row: Row| {
-            if let [Some(id), Some(relation), Some(count), Some(image)] = &row[..]
-                && let Some(table) =
-                    relation.parse().ok().and_then(|index: usize| self.tables.get(index))
-                && let Ok(count) = count.parse()
-            {
-                delta.add_row(&table.name, image.as_str().into(), count);
-                ids.push(format!("'{id}'"));
-                size += image.len() + ROW_OVERHEAD;
-            }
+            let Some((id, table, count, image)) = log_entry(&row, &self.tables) else {
+                is_readable = false;
+                return false;
+            };
+            delta.add_row(&table.name, image.into(), count);
+            ids.push(format!("'{id}'"));
+            size += image.len() + ROW_OVERHEAD;
             size <= LOG_MAX
         };
         self.database.connection().scan(&sql, add).await?;
+
+        if !is_readable {
+            return inconclusive(format!(
+                "an entry of the undo log cannot be read, so a recorded state would be wrong. Check that nothing else writes to {}",
+                self.database.log()
+            ));
+        }
         if size > LOG_MAX {
             return inconclusive(format!(
                 "more than {} MiB of rows were written at once, which a recording cannot restore. Let the setup load them, or record with less data",
@@ -228,4 +237,13 @@ impl Store {
     pub(crate) async fn order_rows(&mut self) -> Fallible<()> {
         self.database.order_rows(&self.tables, &mem::take(&mut self.shifted)).await
     }
+}
+
+/// The id, the table, the count and the row image of an entry of the undo log.
+fn log_entry<'a>(
+    row: &'a Row,
+    tables: &'a [Arc<Table>],
+) -> Option<(&'a str, &'a Table, i64, &'a str)> {
+    let [Some(id), Some(relation), Some(count), Some(image)] = &row[..] else { return None };
+    Some((id, tables.get(relation.parse::<usize>().ok()?)?, count.parse().ok()?, image))
 }
