@@ -97,7 +97,7 @@ pub fn check<'a>(
     stop: &'a CancellationToken,
     listener: &'a Listener<'a>,
 ) -> LocalBoxFuture<'a, Result<AppReport, String>> {
-    let masked = |Inconclusive(reason)| project.secrets.mask_message(&reason);
+    let masked = |error: Inconclusive| project.secrets.mask_message(&error.message());
     Box::pin(with_outside_servers(project, stop, listener).map_err(masked))
 }
 

@@ -74,11 +74,11 @@ pub(super) async fn with_outside_servers(
     .await;
     let report = context.files.borrow_mut().close(report);
     if let Some(server) = &context.external
-        && let Err(Inconclusive(reason)) = server.drop_all().await
+        && let Err(Inconclusive { reason, .. }) = server.drop_all().await
     {
         context.notify(&reason);
     }
-    if let (Err(Inconclusive(reason)), Some(path)) = (&report, &project.runs_file) {
+    if let (Err(Inconclusive { reason, .. }), Some(path)) = (&report, &project.runs_file) {
         SavedCheck::Unchecked(reason.clone()).write(path)?;
     }
     report
@@ -152,7 +152,7 @@ async fn attempt(
     while wants_another_check(&check, &report, stop, listener).await {
         match unless_stopped(stop, Box::pin(check.repeat_failed_pairs())).await {
             Ok(()) => report = search(&mut check, stop, listener).await?,
-            Err(Inconclusive(reason)) => {
+            Err(Inconclusive { reason, .. }) => {
                 context.notify(&format!("The findings were not checked again: {reason}"));
             }
         }
@@ -207,7 +207,7 @@ async fn search(
         ));
     };
     let searched = unless_stopped(stop, Box::pin(check.search(&announce))).await;
-    if let Err(Inconclusive(reason)) = &searched {
+    if let Err(reason) = &searched.as_ref().map_err(Inconclusive::message) {
         check.abort(reason.clone());
     }
     if had_undo_log && context.copy_reason().is_some()
@@ -215,7 +215,7 @@ async fn search(
     {
         return Err(searched
             .err()
-            .unwrap_or_else(|| Inconclusive("no pair was checked".to_owned())));
+            .unwrap_or_else(|| Inconclusive::new("no pair was checked".to_owned())));
     }
     if searched.is_err() && !stop.is_cancelled() {
         context.files.borrow().suspect_layout()?;
@@ -224,14 +224,14 @@ async fn search(
     if searched.is_ok() {
         let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
         // The verdict stands, even if the user does not wait for its diagnosis.
-        if let Err(Inconclusive(reason)) =
+        if let Err(Inconclusive { reason, .. }) =
             unless_stopped(stop, Box::pin(check.follow_up(&preview))).await
         {
             context.notify(&format!("The search for source lines and fixes ended early: {reason}"));
         }
         check.abandon_fixes();
     }
-    accept(&check.result).map_err(Inconclusive)?;
+    accept(&check.result).map_err(Inconclusive::new)?;
     if let Some(path) = &context.project.runs_file {
         let catalog = check.runners[0].testbed.gate().borrow().catalog.as_deref().cloned();
         let requests = check.saved_requests.clone();

@@ -347,7 +347,10 @@ pub(crate) async fn version(case: &Case<'_>) -> ServerVersion {
 }
 
 /// Adds what helps to debug the worker.
-pub(crate) async fn explain(worker: &Worker, Inconclusive(mut text): Inconclusive) -> String {
+pub(crate) async fn explain(
+    worker: &Worker,
+    Inconclusive { reason: mut text, .. }: Inconclusive,
+) -> String {
     // Its last output may still be in the pipe.
     time::sleep(Duration::from_millis(100)).await;
     if worker.get(|it| it.connects == 0 && it.entered.is_none()) {

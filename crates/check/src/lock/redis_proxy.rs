@@ -296,8 +296,9 @@ impl<'a> Relay<'a> {
         step: &Step,
         frame: &Frame,
     ) -> Result<Vec<u8>, Closed> {
-        let unobservable =
-            |Inconclusive(reason)| Closed::Unsupported(format!("cannot be observed: {reason}"));
+        let unobservable = |Inconclusive { reason, .. }| {
+            Closed::Unsupported(format!("cannot be observed: {reason}"))
+        };
         let shared = self.keyspace;
         let sent;
         let is_unobserved = step.is_blocking || self.history.borrow().is_simultaneous;
@@ -326,7 +327,7 @@ impl<'a> Relay<'a> {
         let is_error = matches!(reply.value, Value::ServerError(_));
         self.history.send_modify(|it| {
             let mut changes = changes.unwrap_or_else(|error| {
-                it.violate(error.0);
+                it.violate(error.reason);
                 Changes::default()
             });
             let Changes { effects, added, removed, contents } = &mut changes;

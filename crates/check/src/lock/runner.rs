@@ -47,7 +47,7 @@ pub fn run<'a>(
     stop: &'a CancellationToken,
     progress: &'a dyn Fn(String),
 ) -> LocalBoxFuture<'a, Result<Report, String>> {
-    Box::pin(reap_after(check(args, stop, progress)).map_err(|Inconclusive(reason)| reason))
+    Box::pin(reap_after(check(args, stop, progress)).map_err(|error| error.message()))
 }
 
 async fn check(
@@ -174,7 +174,7 @@ async fn run_limits(context: &Context<'_>, outcomes: &mut Outcomes) {
 async fn limit(context: &Context<'_>, trial: Trial) -> Outcome {
     if trial != Trial::LostReply
         && !limit_trials::loses_data(trial)
-        && let Err(Inconclusive(reason)) = context.profile.awaitable_ttl()
+        && let Err(Inconclusive { reason, .. }) = context.profile.awaitable_ttl()
     {
         return Verdict::NotMeasured.with_detail(reason).into();
     }
@@ -220,5 +220,5 @@ async fn limit_case(context: &Context<'_>, trial: Trial, fault: Fault) -> Outcom
         Ok(Outcome { finding, workers, ended: Instant::now() })
     };
     let outcome = context.retry_if_inconclusive(trial, run).await;
-    outcome.unwrap_or_else(|Inconclusive(reason)| Verdict::NotMeasured.with_detail(reason).into())
+    outcome.unwrap_or_else(|error| Verdict::NotMeasured.with_detail(error.message()).into())
 }

@@ -65,7 +65,7 @@ impl SearchResults {
         let coverage = self.coverage.entry(plan.trial).or_default();
         let run = match run {
             Ok(run) => run,
-            Err(Inconclusive(reason)) => return coverage.missed.push((plan, reason)),
+            Err(Inconclusive { reason, .. }) => return coverage.missed.push((plan, reason)),
         };
         coverage.ran += 1;
         coverage.is_tested |= run.exercised_trial;
@@ -257,7 +257,7 @@ mod tests {
         let [plain, timed] = [None, Some(Timing::Traffic)].map(plan);
         let mut results = SearchResults::default();
         for plan in [&plain, &plain, &timed] {
-            results.add(plan.clone(), Err(Inconclusive("too slow".to_owned())));
+            results.add(plan.clone(), Err(Inconclusive::new("too slow".to_owned())));
         }
         assert_eq!(results.essential_misses(), [timed.clone(), plain.clone()]);
         assert_eq!(results.resolve(timed, Run::default()).unwrap(), "too slow");

@@ -122,7 +122,7 @@ impl<'a> Context<'a> {
         let mut reasons = Vec::new();
         loop {
             match case().await {
-                Err(Inconclusive(reason)) if reasons.len() + 1 < TRIES => {
+                Err(Inconclusive { reason, .. }) if reasons.len() + 1 < TRIES => {
                     reasons.push((trial.to_string(), reason));
                 }
                 Ok(result) => {
@@ -238,7 +238,7 @@ impl<'a> Case<'a> {
         let mut names = (0..rounds).flat_map(|_| ('A'..='Z').chain('a'..='z'));
         let name = names.nth(self.workers.len());
         let name =
-            name.ok_or_else(|| Inconclusive("a schedule needed too many workers".to_owned()))?;
+            name.ok_or_else(|| Inconclusive::new("a schedule needed too many workers".to_owned()))?;
         let boots = Arc::clone(&self.context.boots);
         let core = match self.staggers_boots {
             true => Some(boots.acquire_owned().await?),

@@ -77,7 +77,7 @@ impl Worker {
         let on_exit = move || shared.send_modify(|it| it.exited = Some(Instant::now()));
         let process = Process::spawn(&args.command, &variables, on_exit).map_err(|error| {
             let program = args.command.first().cloned().unwrap_or_default();
-            Inconclusive(format!("cannot start {program:?}: {error}"))
+            Inconclusive::new(format!("cannot start {program:?}: {error}"))
         })?;
         Ok(Self { history, process, timeout: args.timeout(), servers: servers.into() })
     }
@@ -136,7 +136,7 @@ impl Worker {
     /// The error for a worker that is too slow. `description` completes "the worker did not …".
     pub(crate) fn timed_out(&self, description: &str) -> Inconclusive {
         let limit = self.get(|it| it.reached_limit).map(|it| format!(". {it}")).unwrap_or_default();
-        Inconclusive(format!(
+        Inconclusive::new(format!(
             "the worker did not {description} within {}. If it needs longer, also to start, raise \
              --patience{limit}",
             seconds(self.timeout)

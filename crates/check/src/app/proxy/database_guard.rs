@@ -79,7 +79,7 @@ impl DatabaseGuard {
 
     /// Waits for the first refusal.
     pub(crate) async fn refusal(&self) -> Inconclusive {
-        Inconclusive(self.refusal.wait().await.clone())
+        Inconclusive::new(self.refusal.wait().await.clone())
     }
 
     fn refuse(&self, reason: String) -> Refusal {
@@ -183,7 +183,7 @@ impl ConnectionGuard {
         let is_known = name.is_empty() || server.is_owned(name) || server.is_foreign(name);
         // Another client of the server may have created it since the check began.
         if !is_known && !matches!(access, Access::Read | Access::Write) {
-            server.refresh().await.map_err(|Inconclusive(reason)| server.refuse(reason))?;
+            server.refresh().await.map_err(|Inconclusive { reason, .. }| server.refuse(reason))?;
         }
         match (access, server.is_foreign(name)) {
             (Access::Create | Access::Replace, false) => server.own(name),

@@ -143,7 +143,8 @@ impl Recorder<'_, '_> {
             {
                 let reason = format!("the application exited during the recording ({status})");
                 return Ok(Some(
-                    self.testbed.commands.explain(&reason, &[]).await.0 + &self.latest_output(),
+                    self.testbed.commands.explain(&reason, &[]).await.reason
+                        + &self.latest_output(),
                 ));
             } else if self.selection.summary.requests >= REQUESTS_MAX
                 || self.testbed.checkpoints.is_full()
@@ -195,7 +196,7 @@ impl Recorder<'_, '_> {
         let client = Vec::from_iter(
             self.queue.clients.processes().first().map(|process| ("client", process)),
         );
-        Ok(Some(self.testbed.commands.explain(&reason, &client).await.0))
+        Ok(Some(self.testbed.commands.explain(&reason, &client).await.reason))
     }
 
     /// Whether the client is writing to the database itself, and when it last did.
@@ -278,7 +279,7 @@ impl Recorder<'_, '_> {
             }
         };
         let mut run = History::of_recording(steps, exchanges, changes);
-        let key_problem = self.read_key_changes(&mut run).await.err().map(|error| error.0);
+        let key_problem = self.read_key_changes(&mut run).await.err().map(|error| error.reason);
         let mut observed = Observed::new(request, run, self.ignored, relayed.responded_at);
         observed.note_later_work(has_job, has_ended);
         // MySQL reports no changed row for `TRUNCATE` or a migration.
@@ -325,7 +326,8 @@ impl Recorder<'_, '_> {
             return;
         }
         let reason = format!("the application answered {route} with {}", request.status);
-        let Inconclusive(mut text) = self.testbed.commands.explain(&reason, &[]).await;
+        let Inconclusive { reason: mut text, .. } =
+            self.testbed.commands.explain(&reason, &[]).await;
         match self.latest_output() {
             output if output.is_empty() => {
                 text += "\nIt printed nothing, so look in its log.";

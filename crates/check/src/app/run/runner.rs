@@ -370,10 +370,9 @@ impl<'a> Runner<'a> {
     /// The first invariant that the present rows violate.
     pub(crate) async fn violation(&mut self) -> Fallible<Option<Violation>> {
         for query in &self.project().invariants {
-            let mut rows =
-                self.testbed.stores[0].read(query).await.map_err(|Inconclusive(error)| {
-                    Inconclusive(format!("the query of --invariant failed: {error}"))
-                })?;
+            let mut rows = self.testbed.stores[0].read(query).await.map_err(|failure| {
+                failure.explain(|error| format!("the query of --invariant failed: {error}"))
+            })?;
             if !rows.is_empty() {
                 rows.truncate(VIOLATIONS_MAX);
                 return Ok(Some(Violation { query: query.clone(), rows }));
@@ -384,7 +383,8 @@ impl<'a> Runner<'a> {
 
     /// Adds the response and the output of an operation in this run to the reason for a failure.
     pub(crate) async fn explain(&self, reason: &str, run: &History, role: Role) -> Inconclusive {
-        let Inconclusive(mut text) = self.testbed.explain(reason, role.slot(), None).await;
+        let Inconclusive { reason: mut text, .. } =
+            self.testbed.explain(reason, role.slot(), None).await;
         let ending = run.endings.get(&role);
         let output = ending
             .map(|it| format!("{}\n{}", it.stdout.trim(), it.stderr.trim()))
@@ -399,7 +399,7 @@ impl<'a> Runner<'a> {
             let response = self.testbed.context.project.secrets.mask_output(&exchange.describe());
             text += &format!("\n{response}");
         }
-        Inconclusive(text)
+        Inconclusive::new(text)
     }
 }
 

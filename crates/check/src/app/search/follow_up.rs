@@ -224,7 +224,7 @@ impl Task {
         let mut trial = FixTrial { runner, baseline, finding, schedules_max };
         let mut fix = match trial.run().await {
             Ok(fix) => fix,
-            Err(Inconclusive(reason)) => {
+            Err(Inconclusive { reason, .. }) => {
                 context.notify(&format!("A fix could not be tried: {reason}"));
                 runner.testbed.recover().await?;
                 FixResult::Untried

@@ -50,17 +50,17 @@ impl<'a> Job<'_, 'a> {
             let had_undo_log = context.copy_reason().is_none();
             let remaining = match self.take_turn_with_profile(&mut turn).await {
                 Ok(remaining) => remaining,
-                Err(Inconclusive(reason)) => {
+                Err(error) => {
                     // What stops the very first turn is mostly wrong with the whole project.
                     let is_first =
-                        turn.number == 0 && (turn.taken == 0 || self.turns.is_mixed.len() == 1);
-                    if is_first && context.project.recording.is_none()
-                        || context.files.borrow().may_change_layout()
-                        || had_undo_log != context.copy_reason().is_none()
-                    {
-                        return inconclusive(reason);
+                        turn.number == 0 && (turn.taken == 0 || self.turns.pair_count() == 1);
+                    let is_fatal = is_first && context.project.recording.is_none();
+                    let needs_other_testbed = context.files.borrow().may_change_layout()
+                        || had_undo_log != context.copy_reason().is_none();
+                    if is_fatal || needs_other_testbed {
+                        return Err(error);
                     }
-                    turn.end = Some(End::Failed(reason));
+                    turn.end = Some(End::Failed(error.message()));
                     for runner in &mut *self.runners {
                         runner.testbed.recover().await?;
                     }
@@ -122,7 +122,7 @@ impl<'a> Job<'_, 'a> {
             let reason = match searched {
                 Ok(Some(remaining)) => return Ok(remaining),
                 Ok(None) => "its serial runs keep changing".to_owned(),
-                Err(Inconclusive(reason)) if was_late => {
+                Err(Inconclusive { reason, .. }) if was_late => {
                     if calibration.background.late_tables.is_empty() {
                         calibration.timing.linger += waits::LATE_WRITE;
                     }

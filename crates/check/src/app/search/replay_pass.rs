@@ -181,7 +181,7 @@ pub(super) async fn replay(
     let conditions = Conditions { is_warm_up: true, ..Conditions::default() };
     let run = match runner.run_under(operations, &operations.alone(role), &conditions).await {
         Ok(run) => run,
-        Err(Inconclusive(reason)) => {
+        Err(Inconclusive { reason, .. }) => {
             runner.testbed.recover().await?;
             return Ok(Err(Mismatch {
                 difference: shorten(&reason, 300).trim_end_matches('.').to_owned(),
@@ -236,7 +236,7 @@ fn most_fail(
     let example = failures.iter().find(|(.., own)| *own == cause).map(|(index, difference, _)| {
         format!(" For example, {}: {difference}.", selection.selected[*index].name)
     });
-    Inconclusive(format!(
+    Inconclusive::new(format!(
         "{} of {} requests do not replay.{} {cause}.",
         failures.len(),
         selection.selected.len(),

@@ -48,7 +48,7 @@ impl<'a> Check<'a> {
         let tables: Vec<_> =
             runner.testbed.stores.iter().flat_map(|store| store.tables.clone()).collect();
         match runner.ignored.check(&tables) {
-            Err(Inconclusive(reason)) if settings.client.is_some() => context
+            Err(Inconclusive { reason, .. }) if settings.client.is_some() => context
                 .notify(&format!("Unless the client migrates, the check will fail: {reason}.")),
             checked => checked?,
         }
@@ -131,7 +131,7 @@ impl<'a> Check<'a> {
         };
         let problem = match failures {
             Ok(failures) => failures.into_iter().flatten().find_map(describe),
-            Err(Inconclusive(reason)) => Some(reason),
+            Err(Inconclusive { reason, .. }) => Some(reason),
         };
         if let Some(problem) = problem {
             self.context.notify(&format!("Only one job runs, because the recording does not replay in another one: {problem}."));

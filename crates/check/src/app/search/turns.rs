@@ -90,6 +90,10 @@ impl<'a> Turns<'a> {
         }));
     }
 
+    pub(super) fn pair_count(&self) -> usize {
+        self.pairs.len()
+    }
+
     pub(super) fn next(&self, job: usize) -> Option<MutexGuard<'_, Turn<'a>>> {
         let free = self.pairs.iter().filter_map(|pair| pair.try_lock().ok());
         let open = free.filter(|turn| turn.end.is_none() && turn.job.is_none_or(|own| own == job));

@@ -81,7 +81,7 @@ impl Commands<'_> {
         let gate = self.gate.clone();
         let on_exit = move || gate.notify();
         Process::spawn_without(command, &variables, &REMOVED, on_exit).map_err(|error| {
-            Inconclusive(format!(
+            Inconclusive::new(format!(
                 "cannot start {}: {error}. Check its path, and that it is executable",
                 command[0].display()
             ))
@@ -180,7 +180,7 @@ impl Commands<'_> {
                 .map(|it| format!("\n{it}.")),
         );
         text.extend(programs.iter().map(|(name, process)| self.output(name, process, 0)));
-        Inconclusive(text)
+        Inconclusive::new(text)
     }
 
     /// What a program has printed from `offset` on, as the end of a message.

@@ -66,8 +66,9 @@ impl Files {
         let project = fs::canonicalize(".")?;
         let mut named: Vec<(PathBuf, &PathBuf)> = Vec::new();
         for name in names {
-            let path = validation::resolve(name, &project)
-                .map_err(|cause| Inconclusive(messages::failure(name, &io::Error::other(cause))))?;
+            let path = validation::resolve(name, &project).map_err(|cause| {
+                Inconclusive::new(messages::failure(name, &io::Error::other(cause)))
+            })?;
             if !named.iter().any(|(other, _)| path.starts_with(other)) {
                 named.retain(|(other, _)| !other.starts_with(&path));
                 named.push((path, name));
@@ -77,7 +78,7 @@ impl Files {
         for (path, name) in &named {
             let folder = workspace::state_folder(&project, &paths)
                 .and_then(|state| open_folder(&state, path))
-                .map_err(|error| Inconclusive(messages::failure(name, &error)))?;
+                .map_err(|error| Inconclusive::new(messages::failure(name, &error)))?;
             files.folders.push((PathBuf::clone(name), folder));
         }
         if isolation::is_active() && !files.folders.is_empty() {
@@ -152,14 +153,14 @@ impl Files {
             for (_, folder) in &mut self.folders {
                 folder.end_run().ok();
             }
-            Inconclusive(self.failure.insert(failure).clone())
+            Inconclusive::new(self.failure.insert(failure).clone())
         })
     }
 
     /// Restores the originals. A failure to do so replaces the check's result, and is also printed,
     /// because an interrupted check shows no error.
     pub(crate) fn close<T>(&mut self, mut result: Fallible<T>) -> Fallible<T> {
-        if let Err(Inconclusive(failure)) = self.leave_overlay() {
+        if let Err(Inconclusive { reason: failure, .. }) = self.leave_overlay() {
             messages::warn(&failure);
             result = inconclusive(failure);
         }

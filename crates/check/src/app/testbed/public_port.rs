@@ -16,7 +16,7 @@ pub(crate) async fn open(port: Option<u16>) -> Fallible<(SocketAddr, Vec<TcpList
     if let Some(port) = port {
         let address = SocketAddr::from((Ipv4Addr::LOCALHOST, port));
         let listeners = isolation::listen_on_both_sides(address).await.map_err(|error| {
-            Inconclusive(format!("cannot listen on {address}: {error}. Stop the server that uses this port, or pass another --record-port"))
+            Inconclusive::new(format!("cannot listen on {address}: {error}. Stop the server that uses this port, or pass another --record-port"))
         })?;
         return Ok((address, listeners));
     }

@@ -78,13 +78,12 @@ impl Seed {
     }
 
     /// Adds the way out of a damaged cache to the reason why a server did not start from it.
-    pub(crate) fn explain(&self, Inconclusive(reason): Inconclusive) -> Inconclusive {
+    pub(crate) fn explain(&self, error: Inconclusive) -> Inconclusive {
         match self.is_reused {
-            true => Inconclusive(format!(
-                "{reason}. To run the setup again, remove {}",
-                self.folder.display()
-            )),
-            false => Inconclusive(reason),
+            true => error.explain(|cause| {
+                format!("{cause}. To run the setup again, remove {}", self.folder.display())
+            }),
+            false => error,
         }
     }
 }
@@ -128,7 +127,8 @@ impl SeedCache {
             }
             for file in files {
                 key.update(Sha256::digest(file.as_os_str().as_encoded_bytes()));
-                let unreadable = |it| Inconclusive(format!("cannot read {}: {it}", file.display()));
+                let unreadable =
+                    |it| Inconclusive::new(format!("cannot read {}: {it}", file.display()));
                 key.update(digest(&file).map_err(unreadable)?);
             }
         }

@@ -20,7 +20,7 @@ use crate::{
             servers::Testbed,
         },
     },
-    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
+    engine::inconclusive::{Fallible, inconclusive},
 };
 
 impl Testbed<'_> {
@@ -61,7 +61,7 @@ impl Testbed<'_> {
         self.probe_logs().await;
         let bypass = self.take_bypass();
         if bypass > Bypass::None {
-            self.follow_bypass(bypass).await.map_err(|Inconclusive(reason)| Inconclusive(format!("cannot follow a migration or a TRUNCATE: {reason}. Check that the client and the application end their transactions")))?;
+            self.follow_bypass(bypass).await.map_err(|failure| failure.explain(|reason| format!("cannot follow a migration or a TRUNCATE: {reason}. Check that the client and the application end their transactions")))?;
             self.note_views().await?;
         }
         let Checkpoints { present, contents, .. } = &mut self.checkpoints;
@@ -268,13 +268,11 @@ impl Testbed<'_> {
         for (number, store) in self.stores.iter_mut().enumerate() {
             let mut rows = contents[number].clone();
             rows.add(&self.checkpoints.path(number, *last, target), 1);
-            store.rebuild(&kept[&target].schemas[number], rows).await.map_err(
-                |Inconclusive(reason)| {
-                    Inconclusive(format!(
-                        "a migration cannot be undone: {reason}. Let the setup migrate instead"
-                    ))
-                },
-            )?;
+            store.rebuild(&kept[&target].schemas[number], rows).await.map_err(|failure| {
+                failure.explain(|reason| {
+                    format!("a migration cannot be undone: {reason}. Let the setup migrate instead")
+                })
+            })?;
         }
         self.checkpoints.current = Some(target);
         self.describe().await?;

@@ -124,7 +124,9 @@ impl<'a> Testbed<'a> {
                     .map_err(|it| seed.explain(it)),
                 None => Server::start(project.db.dialect(), &environment.other_databases()).await,
             };
-            server.map(Some).map_err(|it| prerequisites::missing(project).map_or(it, Inconclusive))
+            server
+                .map(Some)
+                .map_err(|it| prerequisites::missing(project).map_or(it, Inconclusive::new))
         };
         let start_redis = async {
             match locklab_embedded::redis::start().await {
@@ -328,7 +330,7 @@ impl<'a> Testbed<'a> {
         }
         for store in &mut self.stores {
             match store.track(self.has_undo_log).await {
-                Err(Inconclusive(reason)) if self.has_undo_log => {
+                Err(Inconclusive { reason, .. }) if self.has_undo_log => {
                     return self.context.require_copy(format!(
                         "Locklab cannot add its triggers, perhaps because of an open transaction \
                          of the application ({reason})"

@@ -85,7 +85,9 @@ impl Results {
 
     fn missed(&self, select: impl Fn(Schedule) -> bool) -> Vec<&str> {
         let runs = self.runs.iter().filter(|(schedule, _)| select(*schedule));
-        runs.filter_map(|(_, run)| run.as_ref().err()).map(|reason| reason.0.as_str()).collect()
+        runs.filter_map(|(_, run)| run.as_ref().err())
+            .map(|reason| reason.reason.as_str())
+            .collect()
     }
 
     fn runs_of(&self, trial: RateTrial) -> Vec<(Schedule, &Observation)> {

@@ -45,7 +45,7 @@ impl Execution {
                 let token = identity.token.as_deref().unwrap_or_default();
                 let values = Placeholders { buyer: identity.buyer, token };
                 let request = template.build(values, app).map_err(|error| {
-                    Inconclusive(format!(
+                    Inconclusive::new(format!(
                         "cannot send {}: {error}. Check the last line that `prepare` prints",
                         action.display()
                     ))

@@ -110,7 +110,7 @@ impl Connection {
         let texts = |row: Row| {
             let texts: Vec<String> =
                 row.into_iter().take(N).map(Option::unwrap_or_default).collect();
-            texts.try_into().map_err(|_| Inconclusive(format!("too few columns from: {sql}")))
+            texts.try_into().map_err(|_| Inconclusive::new(format!("too few columns from: {sql}")))
         };
         self.query(sql).await?.into_iter().map(texts).collect()
     }

@@ -36,7 +36,7 @@ impl ExternalServer {
     pub(crate) async fn connect(url: &ServerUrl) -> Fallible<Self> {
         let ServerUrl { dialect, host, port, user, password, mut database } = url.clone();
         isolation::connect((host.clone(), port)).await.map_err(|error| {
-            Inconclusive(format!(
+            Inconclusive::new(format!(
                 "cannot reach the server of --db-server, {url:?}: {error}. Check its address, and \
                  wait until it has started"
             ))
@@ -75,11 +75,13 @@ impl ExternalServer {
 
     async fn open(&self) -> Fallible<Connection> {
         let url = self.login.url(self.dialect.into(), self.address, &self.login.database);
-        Connection::open(&url, self.dialect).await.map_err(|Inconclusive(error)| {
-            Inconclusive(format!(
-                "cannot log in to the server of --db-server: {error}. Check the user and the \
+        Connection::open(&url, self.dialect).await.map_err(|failure| {
+            failure.explain(|error| {
+                format!(
+                    "cannot log in to the server of --db-server: {error}. Check the user and the \
                  password, and that it accepts connections without TLS"
-            ))
+                )
+            })
         })
     }
 
@@ -163,8 +165,10 @@ impl ExternalServer {
         let dropped = async { self.open().await?.query(&sql).await };
         let dropped = dropped.await;
         self.guard.release(name);
-        dropped.map(drop).map_err(|Inconclusive(error)| {
-            Inconclusive(format!("cannot drop the database {name}: {error}. Drop it yourself"))
+        dropped.map(drop).map_err(|failure| {
+            failure.explain(|error| {
+                format!("cannot drop the database {name}: {error}. Drop it yourself")
+            })
         })
     }
 

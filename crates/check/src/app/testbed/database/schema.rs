@@ -68,7 +68,7 @@ impl Store {
     }
 
     pub(crate) async fn save_schema(&mut self) -> Schema {
-        let dump = self.database.dump_schema().await.map_err(|Inconclusive(reason)| reason);
+        let dump = self.database.dump_schema().await.map_err(|Inconclusive { reason, .. }| reason);
         Schema { tables: self.tables.clone(), objects: self.own_objects(), dump }
     }
 
@@ -103,7 +103,7 @@ impl Store {
     /// Replaces every object and every row.
     pub(crate) async fn rebuild(&mut self, schema: &Schema, mut rows: RowDelta) -> Fallible<()> {
         self.database
-            .load_schema(schema.dump.as_ref().map_err(|reason| Inconclusive(reason.clone()))?)
+            .load_schema(schema.dump.as_ref().map_err(|reason| Inconclusive::new(reason.clone()))?)
             .await?;
         // A materialized view counts as a table only once it has been filled.
         self.refresh_views(schema).await?;

@@ -24,7 +24,7 @@ use crate::{
             undo_rows::LogEntry,
         },
     },
-    engine::inconclusive::{Fallible, Inconclusive, inconclusive},
+    engine::inconclusive::{Fallible, inconclusive},
 };
 
 /// A background job may write while the seed is restored.
@@ -295,8 +295,8 @@ impl Store {
             // Deleting first frees the unique keys.
             entries.sort_by_key(|entry| entry.change.count < 0);
             for sql in self.database.undo(&entries) {
-                self.database.connection().query(&sql).await.map_err(|Inconclusive(reason)| {
-                    Inconclusive(format!(
+                self.database.connection().query(&sql).await.map_err(|failure| {
+                    failure.explain(|reason| format!(
                         "the seed cannot be restored: {reason}. Check that the application ends \
                          its transactions"
                     ))

@@ -88,7 +88,7 @@ impl Files {
         let left: io::Result<()> =
             self.folders.iter_mut().try_for_each(|(_, folder)| folder.set_overlaid(false));
         left.and(overlay.close()).map_err(|error| {
-            Inconclusive(self.failure.insert(messages::not_written_back(&error)).clone())
+            Inconclusive::new(self.failure.insert(messages::not_written_back(&error)).clone())
         })
     }
 
