@@ -2,6 +2,7 @@
 
 mod cause;
 pub(crate) mod check_result;
+pub(crate) mod debug_log;
 pub(crate) mod finding;
 pub(crate) mod pair_result;
 pub(crate) mod recording_summary;

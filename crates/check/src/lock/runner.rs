@@ -217,6 +217,7 @@ async fn limit_case(context: &Context<'_>, trial: Trial, fault: Fault) -> Outcom
         if let Some(violation) = workers.iter().find_map(|worker| worker.violation.clone()) {
             return inconclusive(violation);
         }
+        tracing::debug!(%trial, ?fault, verdict = %finding.verdict, "judged a case");
         Ok(Outcome { finding, workers, ended: Instant::now() })
     };
     let outcome = context.retry_if_inconclusive(trial, run).await;

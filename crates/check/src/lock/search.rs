@@ -249,7 +249,9 @@ async fn without_faults(context: &Context<'_>, plan: &Plan, free: &FreeStates) -
 async fn run_with_retry(context: &Context<'_>, plan: &Plan, free: &FreeStates) -> Fallible<Run> {
     context
         .retry_if_inconclusive(plan.trial, async || {
-            Box::pin(schedule_run::run(context, plan, free)).await
+            let run = Box::pin(schedule_run::run(context, plan, free)).await?;
+            tracing::debug!(?plan, failed_trial = ?run.trial(), "judged a schedule");
+            Ok(run)
         })
         .await
 }

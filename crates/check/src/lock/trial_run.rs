@@ -123,6 +123,7 @@ impl<'a> Context<'a> {
         loop {
             match case().await {
                 Err(Inconclusive { reason, .. }) if reasons.len() + 1 < TRIES => {
+                    tracing::debug!(%trial, "repeating a case without a result");
                     reasons.push((trial.to_string(), reason));
                 }
                 Ok(result) => {

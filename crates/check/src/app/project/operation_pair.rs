@@ -1,6 +1,6 @@
 //! The actors of a run: two operations, and perhaps two workers.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, fmt};
 
 use crate::app::{
     model::{
@@ -11,6 +11,9 @@ use crate::app::{
     },
     project::{operation::Operation, settings::Project},
 };
+
+/// The target of the log lines about pairs and their runs.
+pub(crate) const PAIRS_LOG: &str = "locklab_check::pairs";
 
 #[derive(Clone)]
 pub(crate) struct OperationPair<'a> {
@@ -121,6 +124,12 @@ impl<'a> OperationPair<'a> {
     /// For example, `pay + cancel`.
     pub(crate) fn name(&self) -> String {
         self.names().map_or_else(|| "the operation".to_owned(), |names| names.join(" + "))
+    }
+
+    /// Writes a line about this pair for `--log debug`, with secrets masked.
+    pub(crate) fn log(&self, event: fmt::Arguments<'_>) {
+        let line = || self.project.secrets.mask_message(&format!("{}: {event}", self.name()));
+        tracing::debug!(target: PAIRS_LOG, "{}", line());
     }
 
     pub(crate) fn routes(&self) -> BTreeSet<String> {

@@ -9,9 +9,11 @@ pub(crate) struct RequestPair {
     /// Indexes into the selected requests, the earlier one first.
     pub indexes: [usize; 2],
     pub sharing: Sharing,
+    /// Why it needs no run, if so.
+    pub skip: Option<&'static str>,
 }
 
-/// With `is_exhaustive`, it also has the requests that share nothing.
+/// With `is_exhaustive`, it does not skip the requests that share nothing.
 pub(crate) fn of(selection: &Selection, is_exhaustive: bool) -> Vec<RequestPair> {
     let selected = &selection.selected;
     let writers = row_use::writers(selected.iter().map(|it| &it.row_use));
@@ -30,13 +32,19 @@ pub(crate) fn of(selection: &Selection, is_exhaustive: bool) -> Vec<RequestPair>
             } else {
                 row_use::sharing([one, other], &writers)
             };
-            if (may_race || sharing != Sharing::Table) && !has_reset && !is_double_click {
-                // The first request of each kind mostly has the same races.
-                let is_repeat =
-                    !is_one_kind && (first.request.is_repeat || second.request.is_repeat);
-                let sharing = if is_repeat { sharing.max(Sharing::OneWay) } else { sharing };
-                pairs.push((score, RequestPair { indexes: [earlier, later], sharing }));
-            }
+            let skip = if has_reset {
+                Some("one seems to reset the data")
+            } else if is_double_click {
+                Some("they are the same request")
+            } else {
+                (!may_race && sharing == Sharing::Table)
+                    .then_some("neither writes what the other uses")
+            };
+
+            // The first request of each kind mostly has the same races.
+            let is_repeat = !is_one_kind && (first.request.is_repeat || second.request.is_repeat);
+            let sharing = if is_repeat { sharing.max(Sharing::OneWay) } else { sharing };
+            pairs.push((score, RequestPair { indexes: [earlier, later], sharing, skip }));
         }
     }
     pairs.sort_by(|(one, _), (other, _)| other.total_cmp(one));

@@ -30,6 +30,7 @@ use crate::app::{
     },
     project::accepted::{AcceptedEntry, Fingerprint},
     results::{
+        debug_log,
         finding::{Finding, FollowUp},
         testbed_facts::TestbedFacts,
     },
@@ -134,6 +135,7 @@ impl<'a> PairResult<'a> {
         self.has_closed_procedure |= has_closed_procedure(run);
         run_gaps::add(&mut self.gaps, run);
         let confirmation = suspects::confirm(&self.baseline, schedule, &self.findings);
+        debug_log::judged(&self.baseline, run, &confirmation);
         if run.plan.pauses.len() == 1 {
             let has_passed = matches!(confirmation, Confirmation::Passed(_));
             let symptoms = if has_passed {

@@ -26,7 +26,7 @@ use crate::{
             statement::footprint::Footprint,
             verdict::Verdict,
         },
-        results::{finding::Finding, pair_result::PairResult},
+        results::{debug_log, finding::Finding, pair_result::PairResult},
         run::runner::Runner,
         search::{expiry, runs, serial_runs},
     },
@@ -89,6 +89,7 @@ fn pause_groups(run: &Run, last: Pause) -> Vec<Vec<Pause>> {
     groups.map(|group| group.iter().map(|(traced, _)| pause(traced.id)).collect()).collect()
 }
 
+#[derive(Debug)]
 enum Probe {
     Harmful,
     /// With the subjects that differ all the same.
@@ -160,9 +161,14 @@ impl Bisection<'_, '_> {
                 self.symptoms.insert(run.plan.clone(), fingerprint::symptoms(&run, self.baseline));
             }
         }
-        Ok(self
+
+        let probe = self
             .known(order, group)
-            .map_or(Probe::Unknown, |symptoms| compare(self.finding, symptoms)))
+            .map_or(Probe::Unknown, |symptoms| compare(self.finding, symptoms));
+        if let Some(pause) = group.last().map(|it| debug_log::pause(&self.finding.run, *it)) {
+            self.baseline.operations.log(format_args!("moved the pause to {pause}: {probe:?}"));
+        }
+        Ok(probe)
     }
 }
 

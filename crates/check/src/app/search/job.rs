@@ -8,7 +8,7 @@ use crate::{
     app::{
         model::ids::Role,
         project::operation_pair::OperationPair,
-        results::finding::Finding,
+        results::{debug_log, finding::Finding},
         run::runner::Runner,
         search::{
             bottleneck, expiry,
@@ -134,6 +134,7 @@ impl<'a> Job<'_, 'a> {
             if turn.restarts == restarts_max {
                 return inconclusive(reason);
             }
+            turn.operations.log(format_args!("starts over: {reason}"));
             turn.restarts += 1;
             turn.phase = None;
         }
@@ -156,7 +157,7 @@ impl<'a> Job<'_, 'a> {
             )
             .await?
             {
-                Ok(measured) => *result = Some(measured),
+                Ok(measured) => debug_log::measured(&result.insert(measured).baseline),
                 Err(reason) => *end = Some(reason),
             }
             *calibration = Some(self.runners[0].calibration.clone());

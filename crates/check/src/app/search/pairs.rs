@@ -13,7 +13,11 @@ use crate::{
             settings::Project,
         },
         recording::saved_requests::SavedRequest,
-        results::{check_result::CheckResult, pair_result::Skip, testbed_facts::TestbedFacts},
+        results::{
+            check_result::CheckResult,
+            pair_result::{PairResult, Skip},
+            testbed_facts::TestbedFacts,
+        },
         run::{
             calibration::Calibration, enqueueing::may_enqueue, expiries::Expiry, runner::Runner,
         },
@@ -175,6 +179,8 @@ impl<'a> Check<'a> {
                 pair.progress.is_out_of_time |= is_time_up && end.is_none();
                 pair.progress.has_expired = matches!(end, Some(End::Expired(_)));
             }
+            log_end(&operations, end.as_ref(), result.as_ref());
+
             let begun = result.as_mut().filter(|pair| pair.schedules() > 0 || !is_time_up);
             match (end, begun) {
                 (Some(end), _) => self.note_end(operations, end),
@@ -330,4 +336,17 @@ fn pairs(project: &Project) -> Vec<OperationPair<'_>> {
         );
     }
     pairs
+}
+
+fn log_end(operations: &OperationPair<'_>, end: Option<&End>, result: Option<&PairResult<'_>>) {
+    let skip = result.and_then(|pair| pair.skip).map(|skip| skip.to_string());
+    let reason = match end {
+        None => "the time was up, or the check was interrupted",
+        Some(End::Searched) => skip.as_deref().unwrap_or("its search is complete"),
+        Some(End::Independent) => "in the serial runs, neither notices the other",
+        Some(End::Invalid) => "B is refused in the state before A",
+        Some(End::Expired(Expiry { reason, .. }) | End::Failed(reason)) => reason,
+    };
+    let schedules = result.map_or(0, PairResult::schedules);
+    operations.log(format_args!("ended after {schedules} schedules: {reason}"));
 }

@@ -67,9 +67,11 @@ pub(super) fn pairs<'a>(
     let Selection { selected, refused, .. } = selection;
     let is_exhaustive = project.recording.as_ref().is_some_and(|it| it.checks_every_pair);
     let mut pairs = Vec::new();
-    let mut add = |indexes: [usize; 2], requests: [usize; 2], round: usize| {
-        let mut operations =
-            OperationPair::new(project, indexes.map(|index| &project.operations()[index]));
+    let pair = |indexes: [usize; 2]| {
+        OperationPair::new(project, indexes.map(|index| &project.operations()[index]))
+    };
+    let mut add = |indexes: [usize; 2], requests: [usize; 2], round: usize, reason: &str| {
+        let mut operations = pair(indexes);
         operations.is_unlikely = round == SHARED_TABLE_ROUND && !is_exhaustive;
         let round = operations
             .iter()
@@ -77,37 +79,44 @@ pub(super) fn pairs<'a>(
             .map(earliest_round)
             .fold(round, usize::max);
         if requests.iter().all(|index| replays[*index]) {
+            operations.log(format_args!("chosen for round {round}: {reason}"));
             pairs.push(PlannedPair { operations, round, requests });
+        } else {
+            operations.log(format_args!("skipped: a request does not replay"));
         }
     };
 
     // A `GET` that writes mostly does so in passing.
     let mut indexes = Vec::from_iter(0..selected.len());
     indexes.sort_by_key(|index| selected[*index].request.method.is_safe());
-    indexes.into_iter().for_each(|index| add([index; 2], [index; 2], 0));
+    indexes.into_iter().for_each(|index| add([index; 2], [index; 2], 0, "it writes"));
 
     let with_partner = (0..selected.len()).filter(|index| selected[*index].partner.is_some());
     for (index, partner) in with_partner.zip(selected.len()..) {
-        add([index, partner], [index; 2], 0);
+        add([index, partner], [index; 2], 0, "two buyers have sent it");
     }
 
-    for RequestPair { indexes: [earlier, later], sharing } in
+    for RequestPair { indexes: [earlier, later], sharing, skip } in
         request_pairs::of(selection, is_exhaustive)
     {
-        let round = match sharing {
-            Sharing::Cycle => CYCLE_ROUND,
-            Sharing::OneWay => ONE_WAY_ROUND,
-            Sharing::Table => SHARED_TABLE_ROUND,
+        if let Some(reason) = skip {
+            pair([earlier, later]).log(format_args!("skipped: {reason}"));
+            continue;
+        }
+        let (round, reason) = match sharing {
+            Sharing::Cycle => (CYCLE_ROUND, "they share a row, and each may depend on the other"),
+            Sharing::OneWay => (ONE_WAY_ROUND, "one writes a row that the other uses"),
+            Sharing::Table => (SHARED_TABLE_ROUND, "they share a table"),
         };
-        add([later, earlier], [earlier, later], round);
-        add([earlier, later], [earlier, later], round);
+        add([later, earlier], [earlier, later], round, reason);
+        add([earlier, later], [earlier, later], round, reason);
     }
 
     for (index, refused) in (project.operations().len() - refused.len()..).zip(refused) {
         // The latest write has most likely caused the refusal.
         let rounds = iter::once(CYCLE_ROUND).chain(iter::repeat(SHARED_TABLE_ROUND));
         for (cause, round) in request_pairs::causes_of_refusal(selection, refused).zip(rounds) {
-            add([cause, index], [cause; 2], round);
+            add([cause, index], [cause; 2], round, "A may have caused the refusal of B");
         }
     }
 

@@ -165,6 +165,12 @@ impl Schedule {
         let mut run = Run::start(context, limiter, is_repeated).await?;
         let observed = run.run_schedule(self).await?;
         let observed = run.check_over_admission(self, observed).await?;
+        tracing::debug!(
+            schedule = ?self,
+            admitted = observed.admitted,
+            has_mistake = observed.mistake.is_some(),
+            "judged a schedule"
+        );
         run.calls.case.recycle().await;
         Ok(observed)
     }
