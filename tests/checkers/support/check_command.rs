@@ -45,7 +45,14 @@ pub fn check(flags: &[&str], worker: &[String]) -> Command {
 pub async fn run(flags: &[&str], worker: &[String]) -> Output {
     // Each schedule of a semaphore or a rate limiter starts several more workers.
     let is_heavy = flags.iter().any(|it| it.starts_with("--holders") || it.starts_with("--rate"));
-    let _cpu = reserve(if is_heavy { Share::Core } else { Share::HalfCore }).await;
+    // Workers that load a library start so slowly that another test would make them miss a window.
+    let has_library = !worker.iter().any(|word| word.ends_with("handwritten.py"));
+    let share = match (is_heavy, has_library) {
+        (true, true) => Share::All,
+        (true, false) => Share::Core,
+        (false, _) => Share::HalfCore,
+    };
+    let _cpu = reserve(share).await;
     binary::output(check(flags, worker)).await
 }
 

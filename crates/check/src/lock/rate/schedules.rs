@@ -229,6 +229,10 @@ impl<'a> Run<'a> {
             Schedule::Burst => {
                 // One call too many shows only if all read their clocks at about the same time.
                 self.calls.case.staggers_boots = false;
+                // The end of a window within the burst would excuse that call.
+                if !self.is_repeated {
+                    avoid_window_boundary(self.rate.window, self.windows(0.9)).await;
+                }
                 self.contend(None, limit + 2, false).await?;
             }
             Schedule::Idle => {
