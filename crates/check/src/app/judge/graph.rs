@@ -10,17 +10,16 @@ use serde::Serialize;
 use crate::app::{
     judge::{
         baseline::Baseline,
+        outcome::Run,
         timeline::{Time, Timeline},
     },
     model::{
         ids::{Role, Slot},
-        overlap::{Access, Overlap},
+        overlap::{Access, Overlap, overlap},
         statement::{parsed::Statement, reply::Reply, sql_facts::Kind},
         step::{Step, StepIndex},
     },
 };
-
-use crate::app::model::overlap::overlap;
 
 /// The most steps that are connected.
 const STEPS_MAX: usize = 1_500;
@@ -48,12 +47,27 @@ pub(crate) struct Dependency {
 /// What the serial runs say about a step.
 #[derive(Clone, Copy, Default)]
 struct Node {
-    /// Whether its reply differs from the one that its operation gets when it runs second, and
-    /// when it runs first. `None` if that is unknown.
+    /// Whether its reply differs from the one that its operation gets when it runs second.
+    /// `None` if that is unknown.
     is_stale: Option<bool>,
+    /// The same for the reply that its operation gets when it runs first.
     is_changed: Option<bool>,
     /// When its write became visible, if it lasts.
     visible_at: Option<Time>,
+}
+
+impl Node {
+    fn new(timeline: &Timeline<'_>, index: StepIndex, baseline: &Baseline<'_>) -> Self {
+        let step = &timeline[index];
+        // Deleting a key that is missing still invalidates it.
+        let invalidates = step.statement.may_delete_key() && !step.statement.is_script();
+        let writes = step.has_effect() || invalidates;
+        Self {
+            is_stale: differs(timeline, index, baseline, step.role().other()),
+            is_changed: differs(timeline, index, baseline, step.role()),
+            visible_at: writes.then(|| timeline.visible_at(index)).flatten(),
+        }
+    }
 }
 
 pub(crate) struct Graph<'a> {
@@ -64,48 +78,20 @@ pub(crate) struct Graph<'a> {
 
 impl<'a> Graph<'a> {
     pub(crate) fn new(timeline: &'a Timeline<'a>, baseline: &Baseline<'_>) -> Self {
-        let is_compared = |step: &Step| {
-            let Statement { kind, tables, .. } = &step.statement;
-            // A queue's library keeps its books in Redis, in an order that decides nothing.
-            let is_library = *kind == Kind::Redis
-                && (step.is_poll
-                    || step.slot.is_worker()
-                        && step.statement.commands.len() > 1
-                        && !step.written_keys().any(|key| {
-                            timeline.run.outcome.keys.contains_key(&key)
-                                && baseline.has_fixed_name(&key)
-                        }));
-            *kind >= Kind::Read
-                && !is_library
-                && (tables.is_empty()
-                    || !tables.iter().all(|table| baseline.observer.ignored.has_word(table)))
-        };
-        let node = |index: StepIndex| {
-            let step = &timeline[index];
-            // Deleting a key that is missing still invalidates it.
-            let writes =
-                step.has_effect() || step.statement.may_delete_key() && !step.statement.is_script();
-            let node = Node {
-                is_stale: differs(timeline, index, baseline, step.role().other()),
-                is_changed: differs(timeline, index, baseline, step.role()),
-                visible_at: writes.then(|| timeline.visible_at(index)).flatten(),
-            };
-            (index, node)
-        };
-        let steps = timeline.all().filter(|index| is_compared(&timeline[*index]));
-        let mut graph =
-            Self { timeline, nodes: steps.take(STEPS_MAX).map(node).collect(), edges: Vec::new() };
+        let steps = timeline
+            .all()
+            .filter(|index| uses_compared_data(&timeline[*index], timeline.run, baseline));
+        let nodes =
+            steps.take(STEPS_MAX).map(|index| (index, Node::new(timeline, index, baseline)));
+        let mut graph = Self { timeline, nodes: nodes.collect(), edges: Vec::new() };
+
         let mut edges = Vec::new();
         for (&write, _) in graph.nodes.iter().filter(|(_, node)| node.visible_at.is_some()) {
-            let others =
-                graph.nodes.keys().filter(|other| timeline[**other].slot != timeline[write].slot);
-            edges.extend(
-                others
-                    .flat_map(|&other| {
-                        [graph.read_edge(other, write), graph.write_edge(write, other)]
-                    })
-                    .flatten(),
-            );
+            let is_rivals = |other: &&StepIndex| timeline[**other].slot != timeline[write].slot;
+            for &other in graph.nodes.keys().filter(is_rivals) {
+                edges.extend(graph.read_edge(other, write));
+                edges.extend(graph.write_edge(write, other));
+            }
         }
         edges.extend(graph.nodes.keys().filter_map(|&step| graph.job_edge(step)));
 
@@ -114,17 +100,21 @@ impl<'a> Graph<'a> {
     }
 
     /// The dependency between a step that reads or checks, and another actor's write.
+    ///
+    /// ```text
+    /// A: SELECT stock -> 1 (read-write),                  SELECT stock -> 0 (write-read)
+    /// B:                                 UPDATE stock = 0
+    /// ```
     fn read_edge(&self, read: StepIndex, write: StepIndex) -> Option<Dependency> {
         let timeline = self.timeline;
         let [reader, writer] = [read, write].map(|index| &timeline[index]);
-        let is_hidden = reader.has_hidden_check();
-        let checks = reader.is_read() || reader.is_turned_down() || is_hidden;
-        // A write with a `WHERE` misses a row that appears later.
-        let selects = reader.statement.kind == Kind::Write
+        let checks = reader.is_read() || reader.is_turned_down() || reader.has_hidden_check();
+        let is_filtered_write = reader.statement.kind == Kind::Write
             && !reader.statement.is_insert()
-            && !reader.statement.tables.is_empty()
-            && writer.statement.is_insert();
-        let overlap = if checks || selects {
+            && !reader.statement.tables.is_empty();
+        // An `UPDATE` or a `DELETE` misses a row that appears later.
+        let may_miss_row = is_filtered_write && writer.statement.is_insert();
+        let overlap = if checks || may_miss_row {
             overlap(Access::Read(reader), Access::Write(writer))
         } else {
             Overlap::None
@@ -132,7 +122,7 @@ impl<'a> Graph<'a> {
         if overlap == Overlap::None {
             return None;
         }
-        let node = self.nodes[&read];
+
         let is_missed = self.nodes[&write].visible_at? > timeline.time(read)
             || self.is_snapshot_read(read, write, overlap);
         if !is_missed {
@@ -143,7 +133,11 @@ impl<'a> Graph<'a> {
                 overlap,
             });
         }
+
+        let node = self.nodes[&read];
+        // The read has the same reply after the whole of the other operation.
         let is_irrelevant = node.is_stale == Some(false) && writer.slot.is_operation();
+        // Neither the text of the two writes nor a reply shows that they share a row.
         let is_guess = overlap < Overlap::Certain && node.is_stale != Some(true) && !checks;
         (!is_irrelevant && !is_guess && !reader.reply.is_error()).then_some(Dependency {
             kind: DependencyKind::ReadWrite,
@@ -155,36 +149,48 @@ impl<'a> Graph<'a> {
 
     /// Whether a read has missed a committed write, because its transaction or its wait for a lock
     /// began before that commit.
+    ///
+    /// ```text
+    /// A: BEGIN, SELECT users,                          SELECT stock -> 1
+    /// B:                      UPDATE stock = 0, COMMIT
+    /// ```
     fn is_snapshot_read(&self, read: StepIndex, write: StepIndex, overlap: Overlap) -> bool {
         let timeline = self.timeline;
         let Node { is_stale, is_changed, .. } = self.nodes[&read];
         let reader = &timeline[read];
         let is_insert = timeline[write].statement.is_insert();
-        let lacks_row = is_insert
-            && overlap == Overlap::Certain
-            && !reader.statement.clauses.has_other_filter
-            && (matches!(reader.reply, Reply::Rows { count: 0, .. })
-                || reader.is_void_write() && !reader.statement.is_insert());
+
+        // The evidence that the read has not seen the write.
+        let has_other_filter = reader.statement.clauses.has_other_filter;
+        let seeks_new_row = is_insert && overlap == Overlap::Certain && !has_other_filter;
+        let has_updated_nothing = reader.is_void_write() && !reader.statement.is_insert();
+        let has_found_nothing =
+            matches!(reader.reply, Reply::Rows { count: 0, .. }) || has_updated_nothing;
+        let lacks_row = seeks_new_row && has_found_nothing;
         let has_old_reply = is_stale == Some(true) && is_changed == Some(false);
+        let may_cover_row = overlap == Overlap::Certain || has_other_filter;
+        let has_old_value = reader.is_read() && has_old_reply && may_cover_row;
+
+        // The reason. A locking read sees the latest version of a row, but not a new row.
         let began_earlier = || {
             let is_early = |earlier: StepIndex| {
                 timeline.share_transaction(earlier, read)
                     && (timeline.has_waited(earlier)
                         || Some(timeline.time(earlier)) < self.nodes[&write].visible_at)
             };
-            timeline.has_waited(read) && is_insert
-                || !reader.statement.is_locking() && timeline.before(read).any(is_early)
+            let has_waited_for_insert = timeline.has_waited(read) && is_insert;
+            let has_older_snapshot =
+                !reader.statement.is_locking() && timeline.before(read).any(is_early);
+            has_waited_for_insert || has_older_snapshot
         };
+
+        // `INSERT … WHERE NOT EXISTS` checks before it waits for a lock.
         let has_checked_before_wait =
             reader.has_hidden_check() && timeline.has_waited(read) && is_stale == Some(true);
-        has_checked_before_wait
-            || (lacks_row
-                || has_old_reply
-                    && reader.is_read()
-                    && (overlap == Overlap::Certain || reader.statement.clauses.has_other_filter))
-                && began_earlier()
+        has_checked_before_wait || (lacks_row || has_old_value) && began_earlier()
     }
 
+    /// The dependency between two lasting writes of one row or key.
     fn write_edge(&self, earlier: StepIndex, later: StepIndex) -> Option<Dependency> {
         let timeline = self.timeline;
         self.nodes[&later].visible_at.filter(|_| timeline.time(earlier) < timeline.time(later))?;
@@ -207,6 +213,7 @@ impl<'a> Graph<'a> {
         let is_enqueue = |step: &Step| {
             step.slot.is_operation() && step.statement.kind == Kind::Redis && step.has_effect()
         };
+
         let earlier = self
             .nodes
             .range(..first)
@@ -254,6 +261,8 @@ impl<'a> Graph<'a> {
                 DependencyKind::WriteWrite => true,
             }
         });
+
+        // Which actor reaches which (Warshall's algorithm).
         let slots =
             |edge: &Dependency| (self.timeline[edge.from].slot, self.timeline[edge.to].slot);
         let mut paths: BTreeSet<(Slot, Slot)> = edges.clone().map(slots).collect();
@@ -273,6 +282,11 @@ impl<'a> Graph<'a> {
 
     /// Whether a reader had replaced the value itself before the write that it has missed. Its read
     /// was then not stale.
+    ///
+    /// ```text
+    /// A: SELECT stock, UPDATE stock, COMMIT
+    /// B:                                    UPDATE stock
+    /// ```
     pub(crate) fn is_superseded(&self, edge: &Dependency) -> bool {
         let timeline = self.timeline;
         let replaces = |own: StepIndex| {
@@ -295,6 +309,23 @@ impl<'a> Graph<'a> {
     }
 }
 
+/// Whether a step reads or writes what the judge compares.
+fn uses_compared_data(step: &Step, run: &Run, baseline: &Baseline<'_>) -> bool {
+    let Statement { kind, tables, .. } = &step.statement;
+    let is_ignored =
+        !tables.is_empty() && tables.iter().all(|table| baseline.observer.ignored.has_word(table));
+    *kind >= Kind::Read && !is_ignored && !is_queue_bookkeeping(step, run, baseline)
+}
+
+/// A queue's library polls, and moves jobs between its keys in pipelines. The order of those steps
+/// decides nothing, unless they also write a key that is compared. Case: `bullmq-fixed`.
+fn is_queue_bookkeeping(step: &Step, run: &Run, baseline: &Baseline<'_>) -> bool {
+    let is_compared = |key| run.outcome.keys.contains_key(&key) && baseline.has_fixed_name(&key);
+    let is_worker_pipeline = step.slot.is_worker() && step.statement.commands.len() > 1;
+    let moves_job = is_worker_pipeline && !step.written_keys().any(is_compared);
+    step.statement.kind == Kind::Redis && (step.is_poll || moves_job)
+}
+
 /// Whether a step's reply differs from the one in the serial run that starts with `first`.
 fn differs(
     timeline: &Timeline<'_>,
@@ -309,6 +340,7 @@ fn differs(
         .steps_of(step.role())
         .filter(|other| other.statement.label() == label)
         .nth(timeline.occurrence(index))?;
+
     if same.reply != step.reply {
         return Some(true);
     }
