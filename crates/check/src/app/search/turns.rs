@@ -1,5 +1,15 @@
 //! The order in which the pairs get their turns. It is breadth first: every pair runs its most
 //! suspicious schedules before any pair runs the others.
+//!
+//! ```text
+//! round       0   1   2    3    4
+//! pair 1      2   4   8   16   16    schedules
+//! pair 2      2            4         has failed, so it waits two rounds after each turn
+//! pair 3              2    4    8    is less likely to race, so it was added for round 2
+//! ```
+//!
+//! A job is one of the parallel checks of `--jobs`. Jobs are futures on one thread, and each has a
+//! testbed of its own.
 
 use std::{cell::RefCell, collections::BTreeMap};
 
@@ -32,6 +42,7 @@ pub(super) struct Turn<'a> {
     pub number: usize,
     /// The job of its first turn. Its serial runs have the ids and the ports of that testbed.
     pub job: Option<usize>,
+    /// `None` before its first serial runs.
     pub result: Option<PairResult<'a>>,
     /// `None` while it has no valid serial runs.
     pub phase: Option<Phase>,
@@ -41,15 +52,19 @@ pub(super) struct Turn<'a> {
     pub restarts: usize,
     /// How many turns it has had.
     pub taken: usize,
+    /// `None` while it needs more turns.
     pub end: Option<End>,
+    /// The round of its next turn.
     round: usize,
 }
 
 impl Turn<'_> {
+    /// How many schedules its next turn may run.
     pub(super) fn schedules(&self) -> usize {
-        (FIRST_SCHEDULES << self.taken.min(8)).min(SCHEDULES_MAX)
+        (0..self.taken).fold(FIRST_SCHEDULES, |count, _| (2 * count).min(SCHEDULES_MAX))
     }
 
+    /// Ends a turn. A first failure in another pair is worth more than a second one in this pair.
     pub(super) fn requeue(&mut self) {
         let has_failure = self.result.iter().any(|result| result.failures().next().is_some());
         self.taken += 1;
@@ -63,7 +78,7 @@ pub(super) struct Turns<'a> {
     pairs: Vec<Mutex<Turn<'a>>>,
     /// For each pair, whether it has two different operations.
     pub is_mixed: Vec<bool>,
-    /// By the name of the operation. `None` during its first turn.
+    /// What each operation has shown against itself, by its name. `None` while a job measures that.
     pub profiles: RefCell<BTreeMap<Option<String>, Option<Profile>>>,
 }
 
@@ -94,9 +109,12 @@ impl<'a> Turns<'a> {
         self.pairs.len()
     }
 
+    /// Locks the pair with the earliest round that this job may take, and binds it to the job.
     pub(super) fn next(&self, job: usize) -> Option<MutexGuard<'_, Turn<'a>>> {
+        let is_own = |turn: &Turn<'_>| turn.job.is_none_or(|own| own == job);
         let free = self.pairs.iter().filter_map(|pair| pair.try_lock().ok());
-        let open = free.filter(|turn| turn.end.is_none() && turn.job.is_none_or(|own| own == job));
+        let open = free.filter(|turn| turn.end.is_none() && is_own(turn));
+
         let mut turn = open.min_by_key(|turn| (turn.round, turn.taken))?;
         turn.job = Some(job);
         Some(turn)
@@ -105,8 +123,11 @@ impl<'a> Turns<'a> {
     /// Waits for the first turn of an operation against itself, if another job has begun it.
     pub(super) async fn profile(&self, operation: &Operation) -> Option<Profile> {
         loop {
-            if let Some(profile) = self.profiles.borrow().get(&operation.name)? {
-                return Some(profile.clone());
+            match self.profiles.borrow().get(&operation.name) {
+                // No job has begun it, or the job has failed.
+                None => return None,
+                Some(Some(profile)) => return Some(profile.clone()),
+                Some(None) => {}
             }
             time::sleep(waits::TICK).await;
         }
