@@ -151,7 +151,8 @@ fn unexplained(
         let is_related = run.has_right_data()
             || statement.tables.iter().any(|table| run.harms_table(table))
             || statement.kind == Kind::Call;
-        timeline.has_waited(*step) || statement.may_change() && is_related && !is_ignored(*step)
+        let may_do_harm = statement.may_change() && is_related && !is_ignored(*step);
+        timeline.has_waited(*step) || may_do_harm
     };
     let slots: BTreeSet<Slot> = timeline.all().map(|step| timeline[step].slot).collect();
     steps.extend(

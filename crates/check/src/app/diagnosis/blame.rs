@@ -159,9 +159,8 @@ fn is_closed(timeline: &Timeline<'_>, cycle @ Cycle { out, back }: Cycle) -> boo
 }
 
 fn closure(timeline: &Timeline<'_>, Cycle { out, back }: Cycle, is_harmful: bool) -> Closure {
-    let is_rejected = back.kind == WriteRead
-        && !timeline[back.to].is_read()
-        && (timeline[back.to].is_turned_down() || timeline.has_failed(back.to));
+    let has_failed = timeline[back.to].is_turned_down() || timeline.has_failed(back.to);
+    let is_rejected = back.kind == WriteRead && !timeline[back.to].is_read() && has_failed;
     let collides = timeline.time(out.from) < timeline.time(back.to)
         && (back.kind == WriteWrite || is_rejected);
     match back.kind {

@@ -24,10 +24,9 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
     let step = &run.timeline[back.to];
     let follows_stale_read =
         out.kind == DependencyKind::ReadWrite && !run.graph.is_after_commit(&out);
-    if back.kind != DependencyKind::WriteRead
-        || run.is_routine_refusal(back.to)
-        || !follows_stale_read && run.harm.verdict != Verdict::Leftover
-    {
+    let has_seen_rival = back.kind == DependencyKind::WriteRead && !run.is_routine_refusal(back.to);
+    let is_relevant = follows_stale_read || run.harm.verdict == Verdict::Leftover;
+    if !has_seen_rival || !is_relevant {
         return None;
     }
     let (event, advice) = match &step.reply {
@@ -160,10 +159,10 @@ pub(super) fn stale_cache(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanatio
 pub(super) fn interleaved_writes(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
     let Cycle { out, back } = cycle;
     let timeline = run.timeline;
-    if out.kind == DependencyKind::ReadWrite
-        || timeline[back.to].is_read()
-        || timeline[out.to].is_read() && timeline.time(out.to) > timeline.time(back.to)
-    {
+    let has_two_writes = out.kind != DependencyKind::ReadWrite && !timeline[back.to].is_read();
+    let has_seen_both =
+        timeline[out.to].is_read() && timeline.time(out.to) > timeline.time(back.to);
+    if !has_two_writes || has_seen_both {
         return None;
     }
     let [victim, rival] = [back.to, back.from].map(|step| timeline.actor(step));

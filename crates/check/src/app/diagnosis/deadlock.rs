@@ -69,10 +69,8 @@ fn opposite_locks(
 ) -> Option<Explanation> {
     let locks_row = |lock: StepIndex, wanted: StepIndex| {
         let [lock, wanted] = [lock, wanted].map(|it| &timeline[it].statement);
-        lock.kind == Kind::Write
-            && !lock.facts.is_shared_lock
-            && lock.tables == wanted.tables
-            && is_same_row(row(lock), row(wanted))
+        let is_exclusive = lock.kind == Kind::Write && !lock.facts.is_shared_lock;
+        is_exclusive && lock.tables == wanted.tables && is_same_row(row(lock), row(wanted))
     };
     // A session's lock needs no transaction.
     let [own, rival] =
@@ -109,11 +107,12 @@ pub(super) fn gap_lock(
     let [own, rival] = held(timeline, cycle, |lock, wanted| {
         let wanted = &timeline[wanted].statement;
         let lock = &timeline[lock];
-        wanted.is_insert()
-            && lock.statement.kind == Kind::Write
+        let locks_gap = lock.statement.kind == Kind::Write
             && !lock.statement.is_insert()
-            && lock.reply.is_empty()
-            && wanted.target.as_ref().is_some_and(|it| lock.statement.tables.contains(it))
+            && lock.reply.is_empty();
+        let is_same_table =
+            wanted.target.as_ref().is_some_and(|it| lock.statement.tables.contains(it));
+        locks_gap && wanted.is_insert() && is_same_table
     })?;
     let explanation = Explanation::new(
         "Both locked a row that does not exist. MySQL gives both a lock on that gap, and each blocks \
@@ -139,8 +138,9 @@ pub(super) fn lock_upgrade(
         let is_key_check = lock.is_insert()
             && overlap(Access::Set(&lock.footprint.reads), Access::Set(&victim.footprint.writes))
                 != Overlap::None;
-        is_key_check
-            || lock.is_locking() && lock.facts.is_shared_lock && lock.tables.contains(table)
+        let is_shared_read =
+            lock.is_locking() && lock.facts.is_shared_lock && lock.tables.contains(table);
+        is_key_check || is_shared_read
     })?;
     let (cause, advice) = match timeline[own].statement.is_insert() {
         true => (

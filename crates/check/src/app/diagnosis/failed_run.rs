@@ -205,9 +205,9 @@ pub(super) fn writes(step: &Step, difference: &RecordDiff) -> bool {
                         .any(|cell| statement.clauses.assigns(&cell.column.to_lowercase()))
             }
             DiffKind::Extra { .. } => {
-                statement.is_insert()
-                    || statement.clauses.assignments.is_empty()
-                        && statement.facts.verb != Verb::Delete
+                let is_update_or_delete = !statement.clauses.assignments.is_empty()
+                    || statement.facts.verb == Verb::Delete;
+                statement.is_insert() || !is_update_or_delete
             }
             DiffKind::Missing { .. } | DiffKind::Deleted | DiffKind::Kept => true,
         },

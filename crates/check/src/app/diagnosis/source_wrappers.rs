@@ -64,8 +64,9 @@ pub(crate) fn source_lines(stacks: &[StepStack], wanted: &[Pause]) -> SourceLine
         let is_generic = |frame: &Frame| {
             let is_in_layer =
                 !tables.is_empty() && wrappers.iter().any(|(file, _)| *file == frame.file);
-            wrappers.contains(&(&frame.file, frame.line)) && !names_table(&code(frame), tables)
-                || is_in_layer && !knows_table(frame)
+            let is_wrapper =
+                wrappers.contains(&(&frame.file, frame.line)) && !names_table(&code(frame), tables);
+            is_wrapper || is_in_layer && !knows_table(frame)
         };
         let skipped = frames.iter().position(|frame| !is_generic(frame)).unwrap_or_default();
         let mut trace = Vec::new();

@@ -85,10 +85,8 @@ impl<'a> StaleRead<'a> {
         let twins = [read, write].into_iter().filter_map(|step| timeline.twin(step));
         let is_alternative = |edge: &&Dependency| {
             let [own, other] = [missed, edge.to].map(|step| &timeline[step].statement);
-            self.out.overlap == Overlap::Possible
-                && edge.from == read
-                && other.target == own.target
-                && other.label() != own.label()
+            let is_other_write = other.target == own.target && other.label() != own.label();
+            self.out.overlap == Overlap::Possible && edge.from == read && is_other_write
         };
         let other_writes =
             self.misses().filter(is_alternative).map(|edge| edge.to).take(WRITES_MAX);
@@ -130,9 +128,9 @@ impl<'a> StaleRead<'a> {
         let [reader, _, missed] = self.statements();
         let updates_it =
             !missed.clauses.assignments.is_empty() && self.out.overlap == Overlap::Certain;
-        matches!(self.timeline[self.read].reply, Reply::Rows { count: 1.., .. })
-            && reader.facts.aggregates.is_empty()
-            && (!missed.is_insert() || updates_it)
+        let returns_row = matches!(self.timeline[self.read].reply, Reply::Rows { count: 1.., .. })
+            && reader.facts.aggregates.is_empty();
+        returns_row && (!missed.is_insert() || updates_it)
     }
 
     /// For example, "A had read orders before B changed it".
@@ -165,7 +163,8 @@ fn decided_write(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<StepI
     let is_candidate = |write: &StepIndex| {
         let statement = &timeline[*write].statement;
         let is_own_key = statement.kind != Kind::Redis || *write == back.to || run.has_right_data();
-        (timeline[*write].has_effect() || *write == back.to && statement.may_change()) && is_own_key
+        let closes_cycle = *write == back.to && statement.may_change();
+        (timeline[*write].has_effect() || closes_cycle) && is_own_key
     };
     timeline.after(out.from).filter(is_candidate).min_by_key(|write| {
         let is_harmful = run.is_harmful(*write);
@@ -260,10 +259,8 @@ pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, read, write, victim, rival, .. } = stale;
     let [reader, writer, missed] = stale.statements();
     let table = stale.table()?.clone();
-    if !missed.is_insert()
-        || !reader.facts.aggregates.is_empty()
-        || !timeline[read].reply.is_empty()
-    {
+    let has_found_nothing = reader.facts.aggregates.is_empty() && timeline[read].reply.is_empty();
+    if !missed.is_insert() || !has_found_nothing {
         return None;
     }
     let mut cause = format!(
@@ -278,6 +275,9 @@ pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
     let is_retried = timeline.after(write).any(|later| {
         timeline[later].statement.label() == writer.label() && timeline.is_lasting(later)
     });
+    let inserts_too = writer.target == missed.target && writer.is_insert();
+    let is_needed_row = victim.is_operation() && !stale.run.is_skipped_serially(write);
+
     Some(if timeline[write].reply.conflict() == Some(Conflict::Constraint) && !is_retried {
         let is_refused = stale.run.is_refused_serially(write);
         stale.explain(
@@ -286,11 +286,7 @@ pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
         )
     } else if writer.kind == Kind::Call {
         stale.explain(cause, Advice::InsertBeforeCall { table })
-    } else if writer.target == missed.target
-        && writer.is_insert()
-        && victim.is_operation()
-        && !stale.run.is_skipped_serially(write)
-    {
+    } else if inserts_too && is_needed_row {
         // Both rows belong there, so a constraint on the condition would reject a right one.
         let is_transaction = timeline.share_transaction(read, write);
         stale.explain(cause, Advice::LockCommonRow { is_transaction }).trying(stale.serializable())
@@ -391,18 +387,18 @@ fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {
     let [reader, writer, missed] = stale.statements();
     let last = cmp::max_by_key(write, back.to, |step| timeline.time(*step));
     let is_transaction = timeline.share_transaction(read, last);
-    let is_lockable = stale.has_found_row()
-        || reader.facts.aggregates.is_empty()
-            && !missed.is_insert()
-            && !matches!(timeline[read].reply, Reply::Rows { count: 0, .. });
+    let may_return_row = reader.facts.aggregates.is_empty()
+        && !missed.is_insert()
+        && !matches!(timeline[read].reply, Reply::Rows { count: 0, .. });
+    let is_lockable = stale.has_found_row() || may_return_row;
     let locked = if is_lockable { LockedRead::Stale } else { LockedRead::Additional };
     let can_try = is_lockable && is_transaction && reader.kind == Kind::Read;
     let lock = can_try.then(|| Candidate::ForUpdate(reader.label()));
 
+    let saves_whole_row =
+        is_lockable && writer.target == missed.target && writer.clauses.assignments.len() > 1;
     let is_written_back = |cell: &&Cell| {
-        is_lockable
-            && writer.target == missed.target
-            && writer.clauses.assignments.len() > 1
+        saves_whole_row
             && writer.clauses.assigns(&cell.column.to_lowercase())
             // Otherwise, the read has computed it.
             && writer.target.as_ref().is_some_and(|table| stale.run.is_seed_value(table, cell))

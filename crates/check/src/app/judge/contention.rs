@@ -24,7 +24,8 @@ pub(super) fn has_skipped_turn(run: &Run, role: Role) -> bool {
 /// holder, which writes it both before and after the step, to take it and to release it.
 fn is_refused_claim(run: &Run, index: StepIndex) -> bool {
     let claim = &run.steps[index];
-    let has_failed = claim.statement.is_script() && claim.reply.is_empty()
+    let has_returned_nil = claim.statement.is_script() && claim.reply.is_empty();
+    let has_failed = has_returned_nil
         || claim.is_void_script()
         || claim.is_void_write()
         || claim.reply.conflict() == Some(Conflict::Constraint);
@@ -54,14 +55,12 @@ pub(super) fn has_given_up_waiting(run: &Run, role: Role) -> bool {
         Event::Stalled(slot) if slot.role() == role => Some(true),
         Event::Answered(last) if is_work(last) => {
             let step = &run.steps[last];
-            let is_refused = step.is_refused_lock()
-                || is_refused_claim(run, last)
-                || step.statement.is_blocking() && step.reply.is_empty();
+            let is_empty_pop = step.statement.is_blocking() && step.reply.is_empty();
+            let is_refused = step.is_refused_lock() || is_refused_claim(run, last) || is_empty_pop;
             let has_polled = run.events.contains(&Event::Polled(role.slot()));
-            Some(
-                (has_waited(last) || has_polled) && is_refused
-                    || has_waited(last) && step.follows_response,
-            )
+            let has_waited_in_vain = (has_waited(last) || has_polled) && is_refused;
+            let has_responded_first = has_waited(last) && step.follows_response;
+            Some(has_waited_in_vain || has_responded_first)
         }
         _ => None,
     });

@@ -76,10 +76,9 @@ pub(super) fn response(baseline: &Baseline<'_>, run: &Run, role: Role) -> String
 
 /// A pair of recorded requests runs in the state before A's.
 fn fails_in_own_state(Baseline { operations, .. }: &Baseline<'_>, run: &Run, role: Role) -> bool {
-    operations.get(role).recorded().is_some()
-        && (role == Role::A || operations.has_one_operation())
-        && run.plan.pauses.is_empty()
-        && run.plan.order.first() == Some(&role)
+    let owns_state = role == Role::A || operations.has_one_operation();
+    let runs_first = run.plan.pauses.is_empty() && run.plan.order.first() == Some(&role);
+    operations.get(role).recorded().is_some() && owns_state && runs_first
 }
 
 /// Whether an insert collided on a primary key that no statement had returned, and that the other
@@ -91,12 +90,10 @@ fn reuses_generated_key(baseline: &Baseline<'_>, run: &Run, role: Role) -> bool 
             .any(|step| matches!(&step.reply, Reply::Rows { first, .. } if first.contains(key)))
     };
     let mirrored = keys(baseline.starting_with(role), statement);
-    run.plan.pauses.is_empty()
-        && statement.is_insert()
-        && !mirrored.is_empty()
-        && keys(run, statement)
-            .difference(&mirrored)
-            .any(|key| statement.clauses.values.contains(key) && !is_returned(key))
+    let is_generated = |key: &String| statement.clauses.values.contains(key) && !is_returned(key);
+    let has_other_key =
+        !mirrored.is_empty() && keys(run, statement).difference(&mirrored).any(is_generated);
+    run.plan.pauses.is_empty() && statement.is_insert() && has_other_key
 }
 
 /// The primary keys of the new rows in the table of an insert, if the insert sets them.

@@ -137,7 +137,8 @@ fn counts_attempts(run: &Run, baseline: &Baseline<'_>, key: &[u8]) -> bool {
         let Statement { commands, keys, .. } = &step.statement;
         let increments =
             commands.iter().any(|(name, own)| own == key && redis_key::is_increment(name));
-        step.has_effect() && (increments || step.statement.is_script() && keys.contains(key))
+        let is_script_on_key = step.statement.is_script() && keys.contains(key);
+        step.has_effect() && (increments || is_script_on_key)
     };
     Role::OPERATIONS.into_iter().any(|role| {
         let [own, serial] = [run, baseline.starting_with(role)]

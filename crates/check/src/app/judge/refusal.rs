@@ -142,5 +142,8 @@ fn is_lock_or_cache(run: &History, write: &Step) -> bool {
     let is_session = keys.iter().all(|key| word_lists::SESSIONS.has_word_of(&encoding::text(key)));
     let is_get = run.exchanges_of(write.role()).all(|it| it.request.starts_with("GET "));
     let follows_miss = uses().next().is_some_and(|it| it.is_read() && it.reply.is_empty());
-    is_lock || is_session && !write.statement.may_delete_key() || is_get && follows_miss
+
+    let saves_session = is_session && !write.statement.may_delete_key();
+    let fills_cache = is_get && follows_miss;
+    is_lock || saves_session || fills_cache
 }

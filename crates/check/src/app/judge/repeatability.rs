@@ -85,9 +85,9 @@ pub(crate) fn sends_no_time(first: &Run, repeat: &Run) -> bool {
             && own.zip(again).all(|(one, other)| one == other || is_next_id(one, other))
     };
     let [start, end] = [first, repeat].map(|run| run.outcome.clock.start);
-    (end - start).abs()
-        >= first.outcome.clock.length.max(repeat.outcome.clock.length)
-            + waits::NEXT_SECOND.as_secs_f64()
+    let longest = first.outcome.clock.length.max(repeat.outcome.clock.length);
+    let are_seconds_apart = (end - start).abs() >= longest + waits::NEXT_SECOND.as_secs_f64();
+    are_seconds_apart
         && have_same_statements(first, repeat)
         && first.steps.iter().zip(&repeat.steps).all(is_same)
 }

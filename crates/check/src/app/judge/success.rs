@@ -123,11 +123,11 @@ pub(crate) fn is_replayed(
         }
         [recorded, own] => recorded == own,
     };
-    response.status == recorded.status
-        && is_same_place
-        && (request.is_refused || response.rpc_errors().is_empty())
-        && (has_changed(run, role, ignored) || run.has_job())
-        && !refusal::deviates(&request.behavior, run, role, ignored)
+
+    let has_new_error = !request.is_refused && !response.rpc_errors().is_empty();
+    let has_same_response = response.status == recorded.status && is_same_place && !has_new_error;
+    let has_done_work = has_changed(run, role, ignored) || run.has_job();
+    has_same_response && has_done_work && !refusal::deviates(&request.behavior, run, role, ignored)
 }
 
 /// Whether a request that does not replay in another one's state does other work there: a toggle
@@ -233,11 +233,10 @@ pub(super) fn unclear_places(
 /// Locklab has only its exit code to show.
 pub(crate) fn has_worked(run: &Run, role: Role, operation: &Operation, ignored: &Ignored) -> bool {
     let is_read = |exchange: &Exchange| exchange.request.starts_with("GET ") && exchange.is_ok();
-    run.outcome.succeeded.contains(&role)
-        && (operation.success.is_some()
-            || operation.recorded().is_some_and(|request| request.is_incidental)
-            || run.exchanges_of(role).all(is_read)
-            || has_effect(run, role, ignored))
+    let needs_no_write = operation.success.is_some()
+        || operation.recorded().is_some_and(|request| request.is_incidental)
+        || run.exchanges_of(role).all(is_read);
+    run.outcome.succeeded.contains(&role) && (needs_no_write || has_effect(run, role, ignored))
 }
 
 /// Whether an operation changed anything for good, even if only its session.
@@ -246,12 +245,13 @@ pub(crate) fn has_written(run: &History, role: Role, ignored: &Ignored) -> bool 
 }
 
 pub(super) fn is_lasting(run: &History, step: &Step, ignored: &Ignored) -> bool {
-    step.has_effect()
-        && !run.is_rolled_back(step)
-        && !step.statement.target.as_ref().is_some_and(|table| ignored.has_word(table))
-        && !step.statement.call_name().is_some_and(|name| ignored.has(name))
-        && (step.statement.keys.is_empty()
-            || !step.statement.keys.iter().all(|key| ignored.has_key(key)))
+    let statement = &step.statement;
+    let has_ignored_keys =
+        !statement.keys.is_empty() && statement.keys.iter().all(|key| ignored.has_key(key));
+    let is_ignored = has_ignored_keys
+        || statement.target.as_ref().is_some_and(|table| ignored.has_word(table))
+        || statement.call_name().is_some_and(|name| ignored.has(name));
+    step.has_effect() && !run.is_rolled_back(step) && !is_ignored
 }
 
 /// Whether an operation changed more than a refused request may. That is a guess.

@@ -153,11 +153,15 @@ fn is_plain_race(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {
     let has_only_times = |difference: &RecordDiff| matches!(&difference.kind, DiffKind::Changed { cells } if cells.iter().all(is_time));
     let delay = run.outcome.clock.length - baseline.serial[0].outcome.clock.length;
     let is_read = |edge: &Dependency| run.steps[edge.from].statement.kind == Kind::Read;
-    !baseline.is_clock_free()
-        && !is_erratic(baseline)
-        && baseline.operations.iter().all(|(_, operation)| operation.is_request())
-        && delay < waits::NEXT_SECOND.as_secs_f64()
-        && (harm.differences.is_empty() || !harm.differences.iter().all(has_only_times))
+
+    let varies_only_by_time = !baseline.is_clock_free() && !is_erratic(baseline);
+    let are_requests = baseline.operations.iter().all(|(_, operation)| operation.is_request());
+    let differs_only_in_times =
+        !harm.differences.is_empty() && harm.differences.iter().all(has_only_times);
+    let may_be_pace = delay >= waits::NEXT_SECOND.as_secs_f64() || differs_only_in_times;
+    varies_only_by_time
+        && are_requests
+        && !may_be_pace
         && analysis::diagnose(harm, run, baseline, None).cycle.iter().any(is_read)
 }
 

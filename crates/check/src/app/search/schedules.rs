@@ -504,10 +504,8 @@ fn faults(alone: &Run) -> Vec<Fault> {
         follows_write = is_end || step.statement.may_change();
     }
     let writes = alone.performed().filter(|(traced, step)| {
-        traced.id.actor == Role::A
-            && step.statement.kind == Kind::Write
-            && step.has_effect()
-            && !step.follows_response
+        let changes_row = step.statement.kind == Kind::Write && step.has_effect();
+        traced.id.actor == Role::A && changes_row && !step.follows_response
     });
     faults.extend(writes.map(|(traced, _)| Fault { step: traced.id, kind: FaultKind::WriteError }));
     faults

@@ -252,11 +252,9 @@ async fn first_sample(
     let tries_relay = runner.project().serve.is_some() && !runner.calibration.is_relayed;
     runner.calibration.is_relayed |= tries_relay;
     let mut run = runs::initial(runner, operations, plan).await?;
-    if tries_relay
-        && !are_alike(warm_up, &run)
-        && !run.exchanges.is_empty()
-        && warm_up.exchanges.is_empty()
-    {
+
+    let is_newly_relayed = tries_relay && !run.exchanges.is_empty() && warm_up.exchanges.is_empty();
+    if is_newly_relayed && !are_alike(warm_up, &run) {
         runner.calibration.is_relayed = false;
         let direct = runs::initial(runner, operations, plan).await?;
         // With the same statements, the difference is chance.
@@ -271,9 +269,10 @@ async fn first_sample(
     // A recorded request has run before, so a read that it skips now is that of a cache with a
     // lifetime, which came up for renewal. Only a different result then calls for restarts.
     let is_cold = runner.project().recording.is_none();
-    let has_state = warm_up.outcome.succeeded != run.outcome.succeeded
-        || has_other_steps && !are_alike(warm_up, &run)
-        || is_cold && repeatability::cached_read(warm_up, &run).is_some();
+    let has_cached_read = is_cold && repeatability::cached_read(warm_up, &run).is_some();
+    let takes_other_path = has_other_steps && !are_alike(warm_up, &run);
+    let has_state =
+        warm_up.outcome.succeeded != run.outcome.succeeded || takes_other_path || has_cached_read;
     if has_state && restart_from_now(runner, warm_up, &run) {
         run = runs::initial(runner, operations, plan).await?;
     }
@@ -283,9 +282,9 @@ async fn first_sample(
 /// Returns false if restarts cannot help.
 fn restart_from_now(runner: &mut Runner<'_>, first: &Run, later: &Run) -> bool {
     let project = runner.project();
-    let can_help = (project.serve.is_some() || project.worker.is_some())
-        && runner.testbed.has_undo_log
-        && runner.calibration.restart_reason.is_none();
+    let has_processes = project.serve.is_some() || project.worker.is_some();
+    let can_help =
+        has_processes && runner.testbed.has_undo_log && runner.calibration.restart_reason.is_none();
     if can_help {
         let reason = repeatability::restart_reason(first, later);
         runner
@@ -319,8 +318,9 @@ async fn serial_runs(
     }
     let succeeds = |run: &Run| run.outcome.succeeded.contains(&run.plan.order[0]);
     let is_wrong = |run: &&Run| {
-        must_succeed && !succeeds(run)
-            || run.plan == runs[0].plan && succeeds(run) != succeeds(&runs[0])
+        let has_failed = must_succeed && !succeeds(run);
+        let is_unrepeatable = run.plan == runs[0].plan && succeeds(run) != succeeds(&runs[0]);
+        has_failed || is_unrepeatable
     };
     Ok(match runs.iter().find(is_wrong) {
         Some(run) => Err((Box::new(run.clone()), run.plan.order[0])),

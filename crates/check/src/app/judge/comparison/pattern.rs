@@ -75,10 +75,8 @@ impl Uncompared {
             };
             difference.row.iter().all(has)
         };
-        self.table == difference.name
-            && self.column == cell.column
-            && cell.path.is_empty()
-            && self.row.as_ref().is_none_or(is_same_row)
+        let is_same_column = self.table == difference.name && self.column == cell.column;
+        is_same_column && cell.path.is_empty() && self.row.as_ref().is_none_or(is_same_row)
     }
 }
 

@@ -60,9 +60,10 @@ impl Variables {
         let keys = self.all.iter().filter(|it| it.is_in_key);
         let increments: BTreeSet<Vec<i128>> = keys.filter_map(Variable::increments).collect();
         let is_identifier = |it: &Variable| {
-            it.is_in_key
-                || it.samples.iter().all(|it| it.len() >= UNIQUE_LENGTH && !is_fraction(it))
-                || it.increments().is_some_and(|it| increments.contains(&it))
+            let is_long_word =
+                it.samples.iter().all(|it| it.len() >= UNIQUE_LENGTH && !is_fraction(it));
+            let grows_like_key = it.increments().is_some_and(|it| increments.contains(&it));
+            it.is_in_key || is_long_word || grows_like_key
         };
         self.is_identifier = self.all.iter().map(is_identifier).collect();
     }

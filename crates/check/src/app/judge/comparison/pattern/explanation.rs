@@ -108,11 +108,14 @@ fn is_twin(item: &Item, record: &Record, matcher: &Matcher<'_>) -> bool {
         Matcher { clock: matcher.clock, variables: matcher.variables, renaming: None };
     let sample = &item.sample;
     let mut key = item.columns().filter(|(name, _)| sample.key.contains(name));
-    (sample.source, &sample.name, sample.effect) == (record.source, &record.name, record.effect)
-        && record.effect != Effect::Deleted
-        && key.all(|(name, shape)| {
-            record.effect == Effect::Inserted || lenient.matches(shape, &record.fields[name])
-        })
+    let is_same_kind = (sample.source, &sample.name, sample.effect)
+        == (record.source, &record.name, record.effect);
+    is_same_kind
+        && match record.effect {
+            Effect::Deleted => false,
+            Effect::Inserted => true,
+            _ => key.all(|(name, shape)| lenient.matches(shape, &record.fields[name])),
+        }
 }
 
 /// The key and the new values of a row of the seed, if the run has updated it.
