@@ -45,6 +45,10 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
     Some((format!("{victim}'s {event}{place}, because {rival} came first"), advice))
 }
 
+/// ```text
+/// A: SELECT version,                UPDATE … WHERE version -> 0 rows, INSERT log
+/// B:                 UPDATE version
+/// ```
 pub(super) fn handled_conflict(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
     let timeline = run.timeline;
     let (event, _) = noticed_conflict(run, cycle)?;
@@ -75,6 +79,10 @@ pub(super) fn handled_conflict(run: FailedRun<'_>, cycle: Cycle) -> Option<Expla
     Some(Explanation::new(cause, Advice::GuardLaterWrite).at(&[refused, write]))
 }
 
+/// ```text
+/// A: SELECT stock,                  UPDATE … WHERE stock > 0 -> 0 rows, INSERT orders
+/// B:               UPDATE stock = 0
+/// ```
 pub(super) fn unchecked_write(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
     let timeline = run.timeline;
     let (event, advice) = noticed_conflict(run, cycle)?;
@@ -105,6 +113,10 @@ pub(super) fn unchecked_write(run: FailedRun<'_>, cycle: Cycle) -> Option<Explan
     Some(explanation.at(&[refused, next.unwrap_or(refused)]).beside([cycle.out.from]))
 }
 
+/// ```text
+/// A: BEGIN, INSERT orders, LPUSH jobs,                                    COMMIT
+/// B:                                   (a worker) SELECT orders -> no row
+/// ```
 pub(super) fn job_before_commit(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
     let Cycle { out, back } = cycle;
     let timeline = run.timeline;
@@ -116,6 +128,10 @@ pub(super) fn job_before_commit(run: FailedRun<'_>, cycle: Cycle) -> Option<Expl
         .then(|| Explanation::new(cause, Advice::EnqueueAfterCommit).at(&[back.from, out.from]))
 }
 
+/// ```text
+/// A: UPDATE n = n + 1,                                 SELECT n -> 2
+/// B:                   UPDATE n = n + 1, SELECT n -> 2
+/// ```
 pub(super) fn read_back(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<Explanation> {
     let timeline = run.timeline;
     let [victim, rival] = [back.to, back.from].map(|step| timeline.actor(step));
@@ -139,6 +155,10 @@ pub(super) fn read_back(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Optio
     Some(Explanation::new(cause, advice).at(&[out.from, back.to]).beside(timeline.twin(back.to)))
 }
 
+/// ```text
+/// A: SELECT price -> 5,                             SET cache 5
+/// B:                    UPDATE price = 6, DEL cache
+/// ```
 pub(super) fn stale_cache(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
     let Cycle { out, back } = cycle;
     let timeline = run.timeline;
@@ -156,6 +176,10 @@ pub(super) fn stale_cache(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanatio
     cycle.is_through_cache(timeline).then(|| explanation.at(&[out.from, back.to]))
 }
 
+/// ```text
+/// A: UPDATE name,                          UPDATE slug
+/// B:              UPDATE name, UPDATE slug
+/// ```
 pub(super) fn interleaved_writes(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
     let Cycle { out, back } = cycle;
     let timeline = run.timeline;

@@ -53,6 +53,11 @@ fn held(
 }
 
 /// Each waits for what the other one locked first.
+///
+/// ```text
+/// A: UPDATE row 1,                                    UPDATE row 2
+/// B:               UPDATE row 2, UPDATE row 1 (waits)
+/// ```
 pub(super) fn lock_order(
     FailedRun { timeline, .. }: FailedRun<'_>,
     cycle: Waits,
@@ -79,6 +84,7 @@ fn opposite_locks(
 }
 
 /// Each has written the table at which the other one waits. A pattern or a join hides which rows.
+/// Case: `explain-pattern_deadlock`.
 pub(super) fn table_order(
     FailedRun { timeline, .. }: FailedRun<'_>,
     cycle: Waits,
@@ -100,6 +106,11 @@ fn in_opposite_orders([own, rival]: [StepIndex; 2], [aborted, waiter]: Waits) ->
 }
 
 /// Both lock a row that does not exist, and then insert it.
+///
+/// ```text
+/// A: SELECT FOR UPDATE -> no row,                                             INSERT
+/// B:                              SELECT FOR UPDATE -> no row, INSERT (waits)
+/// ```
 pub(super) fn gap_lock(
     run @ FailedRun { timeline, .. }: FailedRun<'_>,
     cycle: Waits,
@@ -123,6 +134,11 @@ pub(super) fn gap_lock(
 }
 
 /// Both hold a shared lock on one row, and then want it exclusively.
+///
+/// ```text
+/// A: SELECT FOR SHARE,                                  UPDATE
+/// B:                   SELECT FOR SHARE, UPDATE (waits)
+/// ```
 pub(super) fn lock_upgrade(
     FailedRun { timeline, .. }: FailedRun<'_>,
     cycle: Waits,
@@ -161,6 +177,11 @@ pub(super) fn lock_upgrade(
 }
 
 /// The isolation level has prevented the race, and the operation died of the error that says so.
+///
+/// ```text
+/// A: BEGIN, SELECT,                UPDATE -> serialization failure, 500
+/// B:                UPDATE, COMMIT
+/// ```
 pub(super) fn missing_retry(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
     let is_failure =
         |it: &StepIndex| timeline[*it].reply.conflict() == Some(Conflict::Serialization);
@@ -179,6 +200,10 @@ pub(super) fn missing_retry(FailedRun { timeline, .. }: FailedRun<'_>) -> Option
     (is_fatal && !has_retried).then_some(Explanation { hides_cycle: true, ..explanation })
 }
 
+/// ```text
+/// A: INSERT (1), (2)
+/// B:                 INSERT (2), (1)
+/// ```
 pub(super) fn opposite_inserts(run: FailedRun<'_>) -> Option<Explanation> {
     let cause = "Each insert locks its rows in the order of its `VALUES`.";
     let explanation =

@@ -24,6 +24,11 @@ use crate::app::{
 const SHOWN_MAX: usize = 3;
 
 /// Both actors create one object of the schema, which has no rows that a dependency could be about.
+///
+/// ```text
+/// A: SHOW TABLES,              CREATE TABLE -> error
+/// B:              CREATE TABLE
+/// ```
 pub(super) fn duplicate_object(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
     let failed = timeline.all().find(|step| {
         timeline[*step].statement.facts.verb == Verb::Create && timeline[*step].reply.is_error()
@@ -38,6 +43,11 @@ pub(super) fn duplicate_object(FailedRun { timeline, .. }: FailedRun<'_>) -> Opt
 }
 
 /// An operation commits a write, and is refused by a later statement.
+///
+/// ```text
+/// A: INSERT orders, COMMIT,                  UPDATE … WHERE stock > 0 -> 0 rows, 409
+/// B:                        UPDATE stock = 0
+/// ```
 pub(super) fn partial_commit(run: FailedRun<'_>) -> Option<Explanation> {
     let timeline = run.timeline;
     let slot = Role::OPERATIONS
@@ -82,6 +92,8 @@ pub(super) fn partial_commit(run: FailedRun<'_>) -> Option<Explanation> {
     Some(Explanation::new(cause, advice).at(&[write, refusal]).beside(timeline.twin(refusal)))
 }
 
+/// The database rejects a write, and the operation still succeeds. Case: `coverage-
+/// swallowed_error`.
 pub(super) fn swallowed_error(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
     let write = timeline.all().find(|it| timeline[*it].tampering == Some(Tampering::Reject))?;
     let explanation = Explanation::new(
@@ -91,6 +103,10 @@ pub(super) fn swallowed_error(FailedRun { timeline, .. }: FailedRun<'_>) -> Opti
     Some(explanation.at(&[write]))
 }
 
+/// ```text
+/// A: INSERT payments, 200
+/// B:                      (the same request) INSERT payments, 200
+/// ```
 pub(super) fn unrecognized_repeat(run: FailedRun<'_>) -> Option<Explanation> {
     let first = run.harm.differences.first()?;
     let explanation = match (first.source, &first.kind) {
@@ -106,6 +122,10 @@ pub(super) fn unrecognized_repeat(run: FailedRun<'_>) -> Option<Explanation> {
     with_both_attempts(run, explanation)
 }
 
+/// ```text
+/// A: INSERT events, (crash)
+/// B:                        (the retry) SELECT events -> seen, 200, and no payment
+/// ```
 pub(super) fn interrupted_attempt(run: FailedRun<'_>) -> Option<Explanation> {
     run.harm.differences.first().filter(|first| first.source == Source::Table)?;
     let cause = match work_of_attempts(run)? {
@@ -144,6 +164,7 @@ fn with_both_attempts(run: FailedRun<'_>, explanation: Explanation) -> Option<Ex
 }
 
 /// Two calls of one routine overlap. If it returns nothing, no reply shows a dependency.
+/// Case: `explain-one_routine`.
 pub(super) fn overlapping_calls(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
     timeline.all().filter(|call| timeline[*call].has_hidden_check()).find_map(|call| {
         let name = timeline[call].statement.routine()?;

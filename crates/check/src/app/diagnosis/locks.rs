@@ -73,6 +73,10 @@ fn locks_of(
     locks.partition(|lock| timeline.time(*lock) <= timeline.time(read))
 }
 
+/// ```text
+/// A: SET lock NX PX, (a long pause),                        UPDATE
+/// B:                                 SET lock NX PX, UPDATE
+/// ```
 pub(super) fn expired(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
     let is_grant = |step: &Step| step.statement.is_redis_claim() && step.has_effect();
     let mut grants = timeline.all().filter(|step| is_grant(&timeline[*step]));
@@ -84,6 +88,11 @@ pub(super) fn expired(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Expla
 }
 
 /// A try-lock that was refused, after which the operation did its work.
+///
+/// ```text
+/// A: try lock -> true,                           UPDATE
+/// B:                   try lock -> false, UPDATE
+/// ```
 pub(super) fn ignored_refusal(run: FailedRun<'_>, _: Cycle) -> Option<Explanation> {
     let timeline = run.timeline;
     let is_refused = |step: &Step| {
@@ -98,6 +107,10 @@ pub(super) fn ignored_refusal(run: FailedRun<'_>, _: Cycle) -> Option<Explanatio
     })
 }
 
+/// ```text
+/// A: SELECT FOR UPDATE (no BEGIN),                           UPDATE
+/// B:                               SELECT FOR UPDATE, UPDATE
+/// ```
 pub(super) fn outside_transaction(stale: StaleRead<'_>) -> Option<Explanation> {
     let is_void = |lock: &Step| is_released_at_once(lock) && !lock.reply.is_empty();
     let lock = locks_of(stale).0.into_iter().find(|lock| is_void(&stale.timeline[*lock]))?;
@@ -105,6 +118,10 @@ pub(super) fn outside_transaction(stale: StaleRead<'_>) -> Option<Explanation> {
     Some(Explanation::new(cause, Advice::LockInTransaction).at(&[lock, stale.write]))
 }
 
+/// ```text
+/// A: BEGIN, SELECT FOR UPDATE, COMMIT,                           UPDATE
+/// B:                                   SELECT FOR UPDATE, UPDATE
+/// ```
 pub(super) fn ended_with_transaction(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, write, .. } = stale;
     let locks = locks_of(stale).0.into_iter();
@@ -127,6 +144,11 @@ pub(super) fn ended_with_transaction(stale: StaleRead<'_>) -> Option<Explanation
 }
 
 /// Either actor has released the lock before its write became visible.
+///
+/// ```text
+/// A: lock, UPDATE, unlock,                               COMMIT
+/// B:                       lock, SELECT -> the old value
+/// ```
 pub(super) fn released_before_commit(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, write, missed, .. } = stale;
     let of_both = |lock| [(timeline.twin(lock), missed), (Some(lock), write)];
@@ -145,6 +167,10 @@ pub(super) fn released_before_commit(stale: StaleRead<'_>) -> Option<Explanation
     })
 }
 
+/// ```text
+/// A: BEGIN, SELECT,                              lock, SELECT -> the old value
+/// B:                lock, UPDATE, COMMIT, unlock
+/// ```
 pub(super) fn snapshot_before_lock(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, read, victim, .. } = stale;
     let lock = locks_of(stale).0.into_iter().find(|lock| stale.is_after_commit && *lock != read)?;
@@ -156,6 +182,10 @@ pub(super) fn snapshot_before_lock(stale: StaleRead<'_>) -> Option<Explanation> 
     Some(explanation.beside([lock]).beside(timeline.twin(lock)))
 }
 
+/// ```text
+/// A: SELECT stock,                            lock, UPDATE stock
+/// B:               lock, UPDATE stock, unlock
+/// ```
 pub(super) fn read_before_lock(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, read, write, victim, .. } = stale;
     let lock = locks_of(stale).1.into_iter().find(|lock| !is_released_at_once(&timeline[*lock]))?;

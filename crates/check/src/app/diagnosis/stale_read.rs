@@ -173,6 +173,10 @@ fn decided_write(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<StepI
     })
 }
 
+/// ```text
+/// A: INSERT … WHERE NOT EXISTS,                                   COMMIT
+/// B:                            INSERT … WHERE NOT EXISTS, COMMIT
+/// ```
 pub(super) fn check_inside_write(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { victim, rival, .. } = stale;
     let [statement, ..] = stale.statements();
@@ -186,6 +190,10 @@ pub(super) fn check_inside_write(stale: StaleRead<'_>) -> Option<Explanation> {
     stale.is_hidden.then(|| stale.explain(cause, advice).trying([Candidate::Serializable]))
 }
 
+/// ```text
+/// A: DELETE tags,                          INSERT tags
+/// B:              DELETE tags, INSERT tags
+/// ```
 pub(super) fn delete_missed_insert(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { victim, rival, .. } = stale;
     let [reader, _, missed] = stale.statements();
@@ -194,6 +202,10 @@ pub(super) fn delete_missed_insert(stale: StaleRead<'_>) -> Option<Explanation> 
         .then(|| stale.explain(cause, Advice::LockParentBeforeDelete))
 }
 
+/// ```text
+/// A:                    SELECT FOR UPDATE (waits),                -> only the old rows
+/// B: SELECT FOR UPDATE,                            INSERT, COMMIT
+/// ```
 pub(super) fn insert_during_wait(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, read, victim, rival, .. } = stale;
     let cause = format!(
@@ -203,6 +215,10 @@ pub(super) fn insert_during_wait(stale: StaleRead<'_>) -> Option<Explanation> {
         .then(|| stale.explain(cause, Advice::LockParentThenRead))
 }
 
+/// ```text
+/// A: BEGIN, SELECT users,                          SELECT stock -> 1
+/// B:                      UPDATE stock = 0, COMMIT
+/// ```
 pub(super) fn old_snapshot(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, read, victim, rival, .. } = stale;
     let first = timeline.before(read).find(|earlier| timeline.share_transaction(*earlier, read));
@@ -216,6 +232,10 @@ pub(super) fn old_snapshot(stale: StaleRead<'_>) -> Option<Explanation> {
         .then(|| explanation.trying((timeline.occurrence(read) == 0).then_some(lock)))
 }
 
+/// ```text
+/// A: SELECT checking -> old,                                 SELECT savings -> new
+/// B:                         UPDATE checking, UPDATE savings
+/// ```
 pub(super) fn read_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, missed, back, victim, rival, .. } = stale;
     let is_one_commit = timeline.share_transaction(missed, back.from) || missed == back.from;
@@ -227,6 +247,10 @@ pub(super) fn read_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     })
 }
 
+/// ```text
+/// A: GET stock -> 1,                             SET stock 0
+/// B:                 GET stock -> 1, SET stock 0
+/// ```
 pub(super) fn stale_key(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { victim, rival, .. } = stale;
     let [reader, ..] = stale.statements();
@@ -235,6 +259,10 @@ pub(super) fn stale_key(stale: StaleRead<'_>) -> Option<Explanation> {
     (reader.kind == Kind::Redis).then(|| stale.explain(cause, Advice::AtomicRedisCommand))
 }
 
+/// ```text
+/// A: SELECT -> no row,              INSERT … ON CONFLICT DO UPDATE SET n = 1
+/// B:                   INSERT n = 1
+/// ```
 pub(super) fn overwriting_upsert(stale: StaleRead<'_>) -> Option<Explanation> {
     let [_, writer, _] = stale.statements();
     let advice = if stale.run.is_refused_serially(stale.write) {
@@ -247,6 +275,11 @@ pub(super) fn overwriting_upsert(stale: StaleRead<'_>) -> Option<Explanation> {
 }
 
 /// The victim stores a total of rows, of which the rival has added or changed one.
+///
+/// ```text
+/// A: SELECT sum(lines) -> 5,                                UPDATE total = 5
+/// B:                         INSERT lines, UPDATE total = 8
+/// ```
 pub(super) fn stale_total(stale: StaleRead<'_>) -> Option<Explanation> {
     let [reader, writer, missed] = stale.statements();
     let is_total = missed.is_insert() || !reader.facts.aggregates.is_empty();
@@ -255,6 +288,10 @@ pub(super) fn stale_total(stale: StaleRead<'_>) -> Option<Explanation> {
         .then(|| stale.explain(stale.overwrite_cause(), Advice::RelativeTotal { table }))
 }
 
+/// ```text
+/// A: SELECT users -> no row,              INSERT users
+/// B:                         INSERT users
+/// ```
 pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, read, write, victim, rival, .. } = stale;
     let [reader, writer, missed] = stale.statements();
@@ -318,6 +355,10 @@ fn seeks_one_row(Step { statement, reply, .. }: &Step, insert: &Statement) -> bo
     is_by_equality && (is_limited || !is_list)
 }
 
+/// ```text
+/// A: SELECT count -> 2,                                 UPDATE row 1
+/// B:                    SELECT count -> 2, UPDATE row 2
+/// ```
 pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, missed, back, victim, rival, .. } = stale;
     let [reader, writer, _] = stale.statements();
@@ -348,6 +389,10 @@ pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     )
 }
 
+/// ```text
+/// A: SELECT stock -> 5,                  UPDATE stock = 4
+/// B:                    UPDATE stock = 4
+/// ```
 pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { timeline, read, write, back, .. } = stale;
     let [missed, last] = [stale.missed, back.to].map(|step| &timeline[step].statement);
@@ -368,6 +413,10 @@ pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
         .then(|| with_row_lock(stale, stale.overwrite_cause()))
 }
 
+/// ```text
+/// A: SELECT status -> open,                           INSERT shipments
+/// B:                        UPDATE status = cancelled
+/// ```
 pub(super) fn check_then_act(stale: StaleRead<'_>) -> Option<Explanation> {
     let cause = format!("{}, and acted on the old value.", stale.premise());
     let [_, writer, missed] = stale.statements();

@@ -22,6 +22,11 @@ pub(super) fn has_skipped_turn(run: &Run, role: Role) -> bool {
 
 /// Whether a step failed to take a lock that is a row or a script. Such a lock is known by its
 /// holder, which writes it both before and after the step, to take it and to release it.
+///
+/// ```text
+/// A: INSERT locks,                               DELETE locks
+/// B:               INSERT locks -> duplicate key
+/// ```
 fn is_refused_claim(run: &Run, index: StepIndex) -> bool {
     let claim = &run.steps[index];
     let has_returned_nil = claim.statement.is_script() && claim.reply.is_empty();

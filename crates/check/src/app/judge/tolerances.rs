@@ -163,6 +163,10 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
     },
 ];
 
+/// ```text
+/// A: INSERT payments, 201
+/// B:                      (the retry) SELECT payments, 200 "already paid"
+/// ```
 fn is_response_of_retry(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Experiment::Retry(fault) = comparison.experiment else { return false };
     match difference {
@@ -173,6 +177,7 @@ fn is_response_of_retry(comparison: &Comparison<'_>, difference: &Difference) ->
 }
 
 /// After a failure, the client retries, which the experiment `Retry` covers.
+/// Case: `coverage-swallowed_error-fixed`.
 fn is_handled_write_error(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let is_loss = match difference {
         // A record of the error is no loss.
@@ -183,17 +188,23 @@ fn is_handled_write_error(comparison: &Comparison<'_>, difference: &Difference) 
         && !(is_loss && comparison.run.outcome.succeeded.contains(&Role::A))
 }
 
+/// If the second sign-up of one name ends with a 500 even in a serial run, no race has caused it.
 fn is_serial_error(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Difference::Error(role) = difference else { return false };
     let Some(error) = comparison.run.outcome.errors.get(role) else { return false };
     comparison.baseline.has_error(*role, error)
 }
 
+/// ```text
+/// A: SELECT tags -> no row,             INSERT tags -> duplicate key, 409
+/// B:                        INSERT tags
+/// ```
 fn is_reported_conflict(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Difference::Constraint(role) = difference else { return false };
     comparison.run.exchanges_of(*role).any(|exchange| exchange.status == Some(409))
 }
 
+/// A key such as `job:7f3a…` has another name in each run, so it is extra here and missing there.
 fn is_generated_key(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Comparison { run, baseline, .. } = comparison;
     match difference {
@@ -215,6 +226,7 @@ fn is_output_of_other_ending(comparison: &Comparison<'_>, difference: &Differenc
     matches!(difference, Message(_) | StackTrace(_)) && comparison.differences.iter().any(is_ending)
 }
 
+/// The application's own deadline has ended the paused operation. Case: `coverage-pause_timeout`.
 fn is_pause_timeout(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Difference::Error(role) = difference else { return false };
     let Some(error) = comparison.run.outcome.errors.get(role) else { return false };
@@ -222,6 +234,7 @@ fn is_pause_timeout(comparison: &Comparison<'_>, difference: &Difference) -> boo
 }
 
 /// The serial values of such a cell may share a part by accident, as compressed sessions do.
+/// Case: `excuse-random_value`.
 fn is_random_value(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Difference::Data(diff) = difference else { return false };
     let DiffKind::Changed { cells } = &diff.kind else { return false };
@@ -231,6 +244,7 @@ fn is_random_value(comparison: &Comparison<'_>, difference: &Difference) -> bool
 }
 
 /// The table has the last write of a failed operation, which is also its last after a success.
+/// Case: `finding-error_and_session`.
 fn is_session_write(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Comparison { run, baseline, experiment, .. } = comparison;
     let Difference::Data(diff) = difference else { return false };
@@ -250,10 +264,18 @@ fn is_session_write(comparison: &Comparison<'_>, difference: &Difference) -> boo
         && run.outcome.refusals.keys().any(saves_as_usual)
 }
 
+/// ```text
+/// A: SELECT FOR UPDATE, (paused),                                        UPDATE
+/// B:                              SELECT FOR UPDATE -> lock timeout, 500
+/// ```
 fn is_lock_timeout(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     matches!(difference, Difference::Error(role) if comparison.run.outcome.timed_out.contains(role))
 }
 
+/// ```text
+/// A: try lock -> true,                                UPDATE
+/// B:                   try lock -> false, exit code 0
+/// ```
 fn is_skipped_turn(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let skipped = &comparison.run.outcome.skipped;
     match difference {
@@ -264,11 +286,17 @@ fn is_skipped_turn(comparison: &Comparison<'_>, difference: &Difference) -> bool
 }
 
 /// The serial order lacks the operation, so whatever it has changed is a difference of its own.
+///
+/// ```text
+/// A: SELECT version,                UPDATE … WHERE version -> 0 rows, 409
+/// B:                 UPDATE version
+/// ```
 fn is_abort(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     matches!(difference, Difference::Failure(role) if !comparison.reference.plan.order.contains(role))
 }
 
 /// Code that sees a conflict may say so, in words that no serial run needs.
+/// Case: `excuse-conflict_reply`.
 fn is_conflict_reply(comparison: &Comparison<'_>, difference: &Difference) -> bool {
     let Difference::Reply(diff) = difference else { return false };
     let outcome = &comparison.run.outcome;
@@ -281,6 +309,10 @@ fn is_conflict_reply(comparison: &Comparison<'_>, difference: &Difference) -> bo
     outcome.records.iter().any(reports_conflict)
 }
 
+/// ```text
+/// A: UPDATE price,                                           DEL cache
+/// B:               GET cache -> nil, SELECT price, SET cache
+/// ```
 fn is_cache_miss(
     Comparison { run, baseline, .. }: &Comparison<'_>,
     difference: &Difference,
