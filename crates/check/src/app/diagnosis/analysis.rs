@@ -154,6 +154,7 @@ fn unexplained(
         let may_do_harm = statement.may_change() && is_related && !is_ignored(*step);
         timeline.has_waited(*step) || may_do_harm
     };
+
     let slots: BTreeSet<Slot> = timeline.all().map(|step| timeline[step].slot).collect();
     steps.extend(
         slots.into_iter().flat_map(|slot| timeline.of(slot).filter(is_harmed).take(SHOWN_MAX)),

@@ -29,6 +29,7 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
     if !has_seen_rival || !is_relevant {
         return None;
     }
+
     let (event, advice) = match &step.reply {
         Reply::Rows { count: 0, .. } if step.statement.is_locking() => {
             ("locking read found no row", Advice::CheckLockedRow)
@@ -39,6 +40,7 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
         }
         _ => return None,
     };
+
     let [victim, rival] = [back.to, back.from].map(|step| run.timeline.actor(step));
     let table = step.statement.target.as_ref().or(step.statement.main_table.as_ref());
     let place = table.map(|table| format!(" in {table}")).unwrap_or_default();
@@ -62,6 +64,7 @@ pub(super) fn handled_conflict(run: FailedRun<'_>, cycle: Cycle) -> Option<Expla
         statement.label() == again.label()
             && if statement.is_insert() { reply.is_error() } else { is_same_row }
     };
+
     let harmful = later.clone().find(|later| run.is_harmful(*later));
     if let Some(repeat) = later.find(is_repeat) {
         // The retry has then bypassed a check, and handled nothing.
@@ -74,6 +77,7 @@ pub(super) fn handled_conflict(run: FailedRun<'_>, cycle: Cycle) -> Option<Expla
             Explanation::new(cause, Advice::RollBackAttempt).at(&culprits).beside([repeat]),
         );
     }
+
     let cause = format!("{event}. {victim} then made another write, and failed.");
     let write = harmful.filter(|_| timeline.has_failed(refused))?;
     Some(Explanation::new(cause, Advice::GuardLaterWrite).at(&[refused, write]))
@@ -92,6 +96,7 @@ pub(super) fn unchecked_write(run: FailedRun<'_>, cycle: Cycle) -> Option<Explan
     // An insert after an update that found nothing, or the reverse, is how code falls back.
     let falls_back = !statement.is_locking()
         && later.clone().any(|later| timeline[later].statement.target == statement.target);
+
     let leaves =
         |difference| later.clone().find(|later| failed_run::writes(&timeline[*later], &difference));
     let gravest = difference_order::gravest_first(run, &[]).into_iter().find_map(leaves);
@@ -108,6 +113,7 @@ pub(super) fn unchecked_write(run: FailedRun<'_>, cycle: Cycle) -> Option<Explan
     if falls_back || has_stopped || is_too_late || timeline.has_failed(refused) {
         return None;
     }
+
     let ending = if victim.is_worker() { "went on" } else { "went on and succeeded" };
     let explanation = Explanation::new(format!("{event}, but {victim} {ending}."), advice);
     Some(explanation.at(&[refused, next.unwrap_or(refused)]).beside([cycle.out.from]))

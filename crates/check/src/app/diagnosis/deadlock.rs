@@ -158,6 +158,7 @@ pub(super) fn lock_upgrade(
             lock.is_locking() && lock.facts.is_shared_lock && lock.tables.contains(table);
         is_key_check || is_shared_read
     })?;
+
     let (cause, advice) = match timeline[own].statement.is_insert() {
         true => (
             format!(

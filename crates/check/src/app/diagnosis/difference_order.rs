@@ -44,6 +44,7 @@ fn rank(difference: &RecordDiff, statements: &[&Statement]) -> impl Ord + use<> 
         DiffKind::Extra { count, serial_count } => Some(count.saturating_sub(serial_count)),
         _ => None,
     };
+
     (
         Impact::of(difference),
         difference.source == Source::Table,

@@ -159,6 +159,7 @@ pub(super) fn damaging_writes(timeline: &Timeline<'_>, difference: &RecordDiff) 
         let mut slots = BTreeSet::new();
         return candidates.filter(|step| slots.insert(timeline[*step].slot)).collect();
     }
+
     let has_key = |step: &StepIndex| {
         if let (Source::Call, DiffKind::Changed { cells }) = (difference.source, &difference.kind) {
             let text = &timeline[*step].statement.text;

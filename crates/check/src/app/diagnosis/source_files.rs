@@ -79,14 +79,17 @@ fn locate(path: &str, root: &Path) -> Option<(String, bool)> {
     if path.contains(HOOK_FOLDER) {
         return None;
     }
+
     if let Some(package) = package_path(&rooted) {
         let is_infrastructure = is_listed(package, CLIENTS) || is_listed(package, FRAMEWORKS);
         return (!is_infrastructure).then(|| (package.to_owned(), true));
     }
+
     let is_outside = Path::new(&relative).is_absolute();
     if is_outside && RUNTIME_PATHS.iter().any(|part| path.contains(part)) {
         return None;
     }
+
     let pattern = |folder| {
         format!(
             "{}/{folder}/{}",

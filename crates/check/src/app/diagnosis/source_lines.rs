@@ -68,6 +68,7 @@ impl SourceLines {
                     && other.iter().any(|rival| is_beside(line, rival))
             })
         });
+
         match forks.min().filter(|fork| *fork <= start + HELPER_DEPTH_MAX) {
             Some(fork) => Some(&trace[fork]).filter(|line| {
                 fork > start && (&line.file, line.line) != (&shown.file, shown.line)

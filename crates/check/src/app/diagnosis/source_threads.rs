@@ -29,6 +29,7 @@ fn sender<'a>(sample: &'a Sample, samples: &[Sample], is_redis: bool) -> Option<
         !samples.is_empty() && samples.iter().all(|other| other.dump.stacks.contains(stack))
     };
     let mut candidates = Vec::from_iter(&sample.dump.stacks);
+
     // Background threads and event loops stay where they are. A command has no idle sample.
     let background = if idle.is_empty() { &busy } else { &idle };
     candidates.retain(|stack| !stack.is_empty() && !is_in_all(background, stack));
@@ -36,6 +37,7 @@ fn sender<'a>(sample: &'a Sample, samples: &[Sample], is_redis: bool) -> Option<
     prefer(&mut candidates, |stack| !is_in_all(&busy, stack));
     let has_line =
         |stack: &[Frame]| stack.iter().any(|frame| source_files::source_line(frame).is_some());
+
     let is_in_client = |stack: &Stack| {
         let mut called =
             stack.iter().take_while(|frame| source_files::source_line(frame).is_none());

@@ -59,6 +59,7 @@ impl<'a> StaleRead<'a> {
             && back.kind == DependencyKind::WriteWrite
             && timeline.time(read) < timeline.time(back.to);
         let is_hidden = timeline[read].has_hidden_check() && !is_plain_read;
+
         (out.kind == DependencyKind::ReadWrite && !cycle.is_through_queue(timeline)).then(|| Self {
             run,
             timeline,
@@ -370,6 +371,7 @@ pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     if back.kind != DependencyKind::ReadWrite || shared >= Overlap::Possible || is_rewritten {
         return None;
     }
+
     let subject = |read: StepIndex, write: StepIndex| {
         let table = timeline[write].statement.target.as_ref();
         let named = table.filter(|table| timeline[read].statement.tables.contains(*table));
@@ -383,6 +385,7 @@ pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     if reader.facts.aggregates.contains(&Aggregate::Max) && writer.is_insert() {
         return Some(stale.explain(cause, Advice::Sequence));
     }
+
     let is_transaction = stale.serializable().is_some();
     Some(
         stale.explain(cause, Advice::LockCommonRow { is_transaction }).trying(stale.serializable()),

@@ -31,6 +31,7 @@ pub(crate) fn add(gaps: &mut Gaps, baseline: &Baseline<'_>, background_tables: &
         Gap::UncomparedValue,
         heartbeats.map(|table| format!("{table}, which the idle worker writes too")),
     );
+
     let mut work = baseline.alone(Role::A).steps_of(Role::A).filter(|step| step.has_effect());
     let unacknowledged =
         work.next().filter(|first| baseline.operations.is_retry && first.follows_response);
@@ -39,6 +40,7 @@ pub(crate) fn add(gaps: &mut Gaps, baseline: &Baseline<'_>, background_tables: &
     if baseline.operations.project.serve.is_some() && !has_responses {
         gaps.entry(Gap::UnseenResponses).or_default();
     }
+
     for (role, operation) in baseline.operations.iter() {
         let success = baseline.observer.success(role);
         let has_worked = |role| {

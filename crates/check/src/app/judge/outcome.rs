@@ -134,6 +134,7 @@ impl Run {
             self.steps[index + 1..].iter().any(is_repeat)
                 && !self.outcome.errors.contains_key(&step.role())
         };
+
         let conflicts = self
             .steps
             .iter()

@@ -98,6 +98,7 @@ fn loose_cells(
                 && run.steps.iter().any(|write| write.slot == read.slot && sets(write, cell))
         })
     };
+
     let cells = matching.iter().flat_map(|reference| reference.pattern.loose_cells());
     cells
         .filter(|cell| match cell.is_present_time {

@@ -121,6 +121,7 @@ pub(crate) fn order_varies(runs: &[&Run]) -> bool {
         other.sort();
         differs && one == other
     };
+
     runs.iter().any(|one| {
         runs.iter()
             .any(|other| Role::OPERATIONS.into_iter().any(|role| is_permuted(one, other, role)))

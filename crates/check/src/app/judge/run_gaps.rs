@@ -43,6 +43,7 @@ pub(crate) fn add(gaps: &mut Gaps, run: &Run) {
             gap::add(gaps, gap, texts(is_selected));
         }
     }
+
     gap::add(
         gaps,
         Gap::DelayedJob,
@@ -55,6 +56,7 @@ pub(crate) fn add(gaps: &mut Gaps, run: &Run) {
         Gap::UncomparedValue,
         sets_sequence.then(|| "the sequence that `setval` moves".to_owned()),
     );
+
     gap::add(gaps, Gap::KeyInUse, calls_with_shared_key(run));
     for (role, ending) in &run.endings {
         let last = run.exchanges_of(*role).next_back();
@@ -92,6 +94,7 @@ fn unread_keys(run: &Run) -> Vec<String> {
     if run.state.key_changes.is_some() {
         return Vec::new();
     }
+
     let mut keys =
         Vec::from_iter(run.state.has_unread_keys.then(|| "all of its many Redis keys".to_owned()));
     for step in run.steps.iter().filter(|step| step.has_effect()) {

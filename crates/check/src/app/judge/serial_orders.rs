@@ -22,6 +22,7 @@ pub(crate) fn order_dependence(references: &References) -> Option<Harm> {
     };
     let (one, other) =
         first(Role::A).zip(first(Role::B)).filter(|_| !references.depends_on_chance())?;
+
     let run = &other.samples[0];
     let updates: Vec<&Record> = one.samples[0]
         .effects()
@@ -35,6 +36,7 @@ pub(crate) fn order_dependence(references: &References) -> Option<Harm> {
         matches!(difference.kind, DiffKind::Changed { .. })
             && updates.iter().any(|it| it.name == difference.name && has_key(it))
     };
+
     let sample: Sample<'_> = run.sample();
     let mut differences = one.pattern.differences(sample, false);
     differences.retain(is_seeded);

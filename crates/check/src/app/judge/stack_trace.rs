@@ -23,6 +23,7 @@ pub(crate) fn uncaught_exception(stdout: &str, stderr: &str) -> Option<String> {
         let first = classes.find(|it| it.to_lowercase().ends_with("error"));
         return Some(named.map(str::to_owned).or(first).unwrap_or_else(|| "exception".to_owned()));
     }
+
     let ruby = lines
         .iter()
         .position(|it| it.contains(":in ") && it.ends_with(')') && !it.starts_with('\t'));
@@ -30,6 +31,7 @@ pub(crate) fn uncaught_exception(stdout: &str, stderr: &str) -> Option<String> {
         .filter(|at| *at + 1 == lines.len() || lines.last().is_some_and(|it| it.starts_with('\t')));
     let has_panicked = stderr.contains("panicked at")
         || stderr.contains("panic: ") && stderr.contains("\ngoroutine ");
+
     python_exception(&lines)
         .map(class)
         .or_else(|| Some(lines[ruby?].rsplit_once('(')?.1.trim_end_matches(')').to_owned()))
@@ -85,6 +87,7 @@ pub(crate) fn traces(output: &str, marker: &str) -> Vec<Vec<Frame>> {
     if let Some(longest) = tracebacks.max_by_key(Vec::len) {
         return vec![longest];
     }
+
     let lines: Vec<&str> = output.lines().collect();
     let blocks = blocks(&lines);
     let errors = || (0..lines.len()).filter(|line| lines[*line].contains(marker));
@@ -190,6 +193,7 @@ fn frame(line: &str) -> Option<Frame> {
             rest.split_once(" (").map_or((None, rest), |(it, at)| (Some(it), at));
         return at(location.trim_end_matches(')').rsplit_once(':')?.0, function);
     }
+
     if let Some((location, function)) = line.trim_start_matches("from ").split_once(":in ") {
         // A logger may put its prefix before the first frame.
         let location = location.rsplit(": ").next()?;
@@ -199,6 +203,7 @@ fn frame(line: &str) -> Option<Frame> {
             .and_then(|(name, rest)| Some(format!("/gems/{name}/{}", rest.split_once(") ")?.1)));
         return at(gem.as_deref().unwrap_or(location), function.split(['`', '\'']).nth(1));
     }
+
     if let Some((_, rest)) = line.strip_prefix('#').and_then(|it| it.split_once(' ')) {
         // PHP names the function that this line calls, and not its own.
         return at(&rest.split_once("): ")?.0.replace('(', ":"), None);

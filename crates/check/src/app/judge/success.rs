@@ -66,6 +66,7 @@ impl Success {
             effective.filter_map(|(run, role)| only_response(run, role)).collect();
         let places: BTreeSet<String> =
             responses.iter().filter_map(|response| place(response)).collect();
+
         match &operation.success {
             None if !places.is_empty() => {
                 Self::Redirect(places.iter().map(|place| generalized(place, &places)).collect())
@@ -274,6 +275,7 @@ pub(crate) fn has_effect(run: &History, role: Role, ignored: &Ignored) -> bool {
             },
         }
     };
+
     let mut steps = run.steps_of(role).filter(|step| step.has_effect());
     steps.any(|step| {
         if step.statement.kind == Kind::Redis {

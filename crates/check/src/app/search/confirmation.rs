@@ -277,11 +277,13 @@ async fn repeat_serial_runs(
         repeats.extend(paces.map(|pace| (own.clone(), pace)));
         repeats.push((mirrored.clone(), Pace::BackToBack));
     }
+
     for (plan, pace) in repeats {
         if is_suspect(baseline) {
             sample(runner, baseline, &plan, pace).await?;
         }
     }
+
     baseline.varied.extend((!is_retry).then(|| own.clone()));
     let plans = if is_retry { vec![nearest] } else { vec![nearest, &own, &mirrored] };
     let samples = if baseline.operations.project.recording.is_some() {

@@ -51,6 +51,7 @@ impl FixTrial<'_, '_> {
                 sample(self.runner, self.baseline, &plan, Pace::Usual).await?;
             }
         }
+
         let mut results = Vec::new();
         for candidate in self.finding.remaining_candidates() {
             let trial = self.apply_and_search(candidate).await?;
@@ -181,12 +182,14 @@ impl FixTrial<'_, '_> {
             }
             explorer.observe(&run.traced());
         }
+
         let mut errors = BTreeSet::new();
         let mut plans = BTreeSet::from([own_plan.clone()]);
         let own_run = self.run_fixed(&own_plan, label).await?;
         if let Some(trial) = self.judge(own_run.clone(), &mut errors).await? {
             return Ok(trial);
         }
+
         // A finding that needs two pauses has passed every schedule with one, even without the fix.
         let depth = if own_plan.pauses.len() > 1 { Depth::All } else { Depth::SinglePauses };
         while plans.len() <= self.schedules_max
@@ -203,6 +206,7 @@ impl FixTrial<'_, '_> {
                 return Ok(trial);
             }
         }
+
         let schedules = plans.len();
         let left = explorer.coverage().pending[0].max(explorer.remaining(depth));
         Ok(if left > 0 {

@@ -167,6 +167,7 @@ impl Check<'_> {
         for (number, (pair, placement)) in result.pairs.iter_mut().zip(&*placements).enumerate() {
             shares[placement.job].insert(number, (pair, &placement.calibration));
         }
+
         let jobs = runners.iter_mut().zip(shares).map(async |(runner, mut pairs)| {
             for &(task, places) in tasks {
                 for (done, place) in places.iter().enumerate() {
@@ -220,6 +221,7 @@ impl Task {
             }
             Self::ShortTrial => SHORT_TRIAL_SCHEDULES,
         };
+
         context.progress("Trying a fix");
         let mut trial = FixTrial { runner, baseline, finding, schedules_max };
         let mut fix = match trial.run().await {
@@ -238,6 +240,7 @@ impl Task {
                 }
             }
         }
+
         finding.follow_up.is_fix_pending = self == Self::ShortTrial
             && matches!(fix, FixResult::Tried(_, Trial::Unfinished { .. }));
         finding.follow_up.fix = fix;

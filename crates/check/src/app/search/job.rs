@@ -162,6 +162,7 @@ impl<'a> Job<'_, 'a> {
             }
             *calibration = Some(self.runners[0].calibration.clone());
         }
+
         let Some(result) = result.as_mut().filter(|pair| pair.skip.is_none() && end.is_none())
         else {
             if let (Some(End::Expired(_)), Some(earlier)) = (&end, result) {
@@ -170,6 +171,7 @@ impl<'a> Job<'_, 'a> {
             end.get_or_insert(End::Searched);
             return Ok(Some(0));
         };
+
         self.runners[0].calibration = calibration.clone().unwrap_or_default();
         // The retry of a request that is the same for both has the schedules of the pair before it.
         let is_covered = operations.get(Role::A).is_same_for_both_buyers()
@@ -179,6 +181,7 @@ impl<'a> Job<'_, 'a> {
         if phase.is_none() && explores_pauses {
             measurement::warm_up_others(self.runners, &mut result.baseline).await?;
         }
+
         let phase = phase.get_or_insert_default();
         let announce = &|finding: &Finding, operations: &OperationPair<'_>| {
             self.status.add_failure();
@@ -195,6 +198,7 @@ impl<'a> Job<'_, 'a> {
         if !search.turn(schedules).await? {
             return Ok(None);
         }
+
         let remaining = search.remaining();
         if matches!(phase, Phase::Done) {
             result.progress.is_unfinished = false;

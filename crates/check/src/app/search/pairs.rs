@@ -66,6 +66,7 @@ impl<'a> Check<'a> {
                 violation.query
             ));
         }
+
         // One after the other, because the applications may write the same files when they start.
         for _ in 1..context.project.jobs {
             if runners[0].testbed.has_named_databases() {
@@ -77,6 +78,7 @@ impl<'a> Check<'a> {
             let seed = runners[0].testbed.seed.clone();
             runners.push(Runner::new(Testbed::start(context, seed).await?));
         }
+
         let result = CheckResult {
             project: context.project,
             pairs: Vec::new(),
@@ -256,6 +258,7 @@ impl<'a> Check<'a> {
         if self.result.pairs.iter().any(|it| it.failures().next().is_some()) {
             return Ok(());
         }
+
         let runs = || {
             self.result
                 .pairs
@@ -288,10 +291,12 @@ impl<'a> Check<'a> {
                 return Err(runner.explain(&reason, run, *role).await);
             }
         }
+
         // The report explains a request that has succeeded without doing its work.
         if self.context.project.operations().iter().any(|it| self.result.idleness(it).is_some()) {
             return Ok(());
         }
+
         if self.context.project.worker.is_some() && !runs().any(|(_, run)| run.has_job()) {
             let reason = "the worker ran no job within 4 s of an operation. Check that it listens to the queue \
                 that the operation uses, that the job has no delay, and that the seed has no job of that kind";
@@ -301,6 +306,7 @@ impl<'a> Check<'a> {
             }
             self.context.notify("No operation enqueued a job, so the worker was not checked.");
         }
+
         if self.result.pairs.iter().all(|it| it.skip.is_some()) {
             let reason = "the command always succeeds and changes no row that is compared, so a race would not \
                 show. Check that it performs the operation, and that --ignore leaves its tables in. If it only \

@@ -196,6 +196,7 @@ pub(super) async fn replay(
     else {
         return Ok(Ok(run));
     };
+
     let response = run.exchanges_of(role).next_back();
     let status = response.and_then(|response| response.status);
     let describe = |status: Option<u16>, location: Option<&String>| match (status, location) {
@@ -211,6 +212,7 @@ pub(super) async fn replay(
             own if own == recorded => "it changed nothing when it was sent again".to_owned(),
             own => format!("it got {recorded} in the recording, and {own} when it was sent again"),
         };
+
     let error = run.steps_of(role).find_map(|step| match &step.reply {
         Reply::Error { message, .. } => Some(message),
         _ => None,
@@ -266,6 +268,7 @@ fn account_for_late_work(
             .map(|(label, _)| *label)
             .collect()
     };
+
     late.retain(|label, table| {
         !gate.borrow().background.contains(label) && !runner.ignored.has_word(table)
     });
@@ -274,6 +277,7 @@ fn account_for_late_work(
         selection,
         &late.values().cloned().collect::<BTreeSet<_>>() - &write_timing.steady,
     );
+
     if selection.primary_count() <= WATCHED_MAX {
         selection
             .selected

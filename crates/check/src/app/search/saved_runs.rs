@@ -79,6 +79,7 @@ impl SavedCheck {
                 follow_ups: pair.findings.iter().map(follow_up).collect(),
             })
         };
+
         Self::Checked(Box::new(SavedResult {
             testbed: result.testbed.clone(),
             catalog,

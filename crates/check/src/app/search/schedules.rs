@@ -111,14 +111,17 @@ impl Search<'_, '_> {
                 return Ok(Phase::Done);
             }
         }
+
         if let Some(replay) = &self.runners[0].project().replay
             && self.replay(replay).await?
         {
             return Ok(Phase::Done);
         }
+
         if !self.result.baseline.operations.is_retry {
             return Ok(self.pauses());
         }
+
         let twice = self.result.baseline.starting_with(Role::A).clone();
         self.result.progress.faults += 1;
         self.examine(twice, &Conditions::default()).await?;
@@ -169,6 +172,7 @@ impl Search<'_, '_> {
                 return Ok(false);
             }
         }
+
         if baseline.operations.has_one_operation()
             && !runner.project().invariants.is_empty()
             && self.result.findings.is_empty()
@@ -179,6 +183,7 @@ impl Search<'_, '_> {
                 self.examine(alone, &Conditions::default()).await?;
             }
         }
+
         self.find_window_end().await?;
         self.compare_orders().await?;
         *self.phase = Phase::Done;
@@ -258,6 +263,7 @@ impl Search<'_, '_> {
             *self.phase = self.pauses();
             return Ok(());
         };
+
         self.runners[0]
             .testbed
             .context
@@ -266,6 +272,7 @@ impl Search<'_, '_> {
         let plan = self.plan_with(Some(fault), Role::A);
         let run = runs::run_under(&mut self.runners[0], &self.result.baseline, &plan, &conditions)
             .await?;
+
         self.result.progress.faults_left_out -= 1;
         if !run.is_complete() {
             self.result.progress.faults_missed += 1;
@@ -287,6 +294,7 @@ impl Search<'_, '_> {
             *self.phase = Phase::End;
             return Ok(());
         }
+
         let operations = &self.result.baseline.operations;
         let done = self.result.schedules();
         self.runners[0].testbed.context.progress(format!(
@@ -294,6 +302,7 @@ impl Search<'_, '_> {
             operations.name(),
             done + remaining
         ));
+
         let calibration = self.runners[0].calibration.clone();
         let runs = self.runners.iter_mut().zip(&plans).map(|(runner, plan)| {
             runner.calibration.clone_from(&calibration);
@@ -417,6 +426,7 @@ impl Search<'_, '_> {
         else {
             return Ok(());
         };
+
         let ([pause], first) = (&finding.run.plan.pauses[..], finding.run.plan.order[0]) else {
             return Ok(());
         };
@@ -440,6 +450,7 @@ impl Search<'_, '_> {
                 passing = middle;
             }
         }
+
         finding.follow_up.window_end =
             later.get(failing).map(|(_, step)| step.statement.text.clone());
         Ok(())

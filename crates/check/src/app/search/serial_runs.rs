@@ -44,6 +44,7 @@ pub(super) async fn measure<'a>(
         let reason = "the command failed without concurrency. It must succeed on the seed data";
         return Err(runner.explain(reason, &warm_up, Role::A).await);
     }
+
     let first = first_sample(runner, &operations, &warm_up).await?;
     let mut serial = serial_runs(runner, &operations, first, &warm_up, must_succeed).await?;
     if let Err((run, _)) = &serial
@@ -52,6 +53,7 @@ pub(super) async fn measure<'a>(
         let first = runs::initial(runner, &operations, &warm_up.plan).await?;
         serial = serial_runs(runner, &operations, first, &warm_up, must_succeed).await?;
     }
+
     let serial = match serial {
         Ok(serial) => serial,
         Err((run, role)) => return Err(explain_unrepeatable(runner, &operations, &run, role).await),
@@ -63,6 +65,7 @@ pub(super) async fn measure<'a>(
         exit_code_probe::require_failure(&runner.testbed.commands, &operations.get(Role::A).action)
             .await?;
     }
+
     let order_varies =
         repeatability::order_varies(&serial.iter().chain([&warm_up]).collect::<Vec<_>>());
     baseline(runner, operations, serial, order_varies).await
@@ -164,14 +167,17 @@ fn missing_orders(baseline: &Baseline<'_>, run: &Run) -> Vec<Plan> {
     {
         plans.push(Plan { swaps_workers: true, ..operations.starting_with(Role::A) });
     }
+
     if active.len() < 2 {
         let candidates =
             Role::OPERATIONS.into_iter().filter(|role| active.is_empty() || active.contains(role));
         plans.extend(candidates.map(|role| operations.alone(role)));
     }
+
     if operations.has_workers {
         plans.extend(Role::OPERATIONS.map(|first| operations.order(&[first, first.other()], 2)));
     }
+
     if active.is_empty() && operations.has_prepare() {
         plans.push(Plan::serial(&[]));
     }
@@ -316,6 +322,7 @@ async fn serial_runs(
     {
         runs.push(runs::initial(runner, operations, &warm_up.plan).await?);
     }
+
     let succeeds = |run: &Run| run.outcome.succeeded.contains(&run.plan.order[0]);
     let is_wrong = |run: &&Run| {
         let has_failed = must_succeed && !succeeds(run);

@@ -98,6 +98,7 @@ async fn sample(
     if samples.is_empty() && has_runtime {
         runner.testbed.context.notify_once(NO_HOOK);
     }
+
     // Without a server, each operation may be in another language.
     if runner.project().serve.is_some() {
         runner.probes.has_hook.get_or_insert(!samples.is_empty());
@@ -131,6 +132,7 @@ async fn reject(
     if plan.pauses.is_empty() && role != Role::Worker && plan.order.first() == Some(&role) {
         plan.order.retain(|other| *other != role.other());
     }
+
     // The reset comes first, because it shortens a log in a folder of `files`.
     runner.reset(operations).await?;
     let _exclusive = if log_sizes().is_empty() { None } else { Some(SHARED_LOGS.lock().await) };
@@ -138,6 +140,7 @@ async fn reject(
     let probe = runner.probe(operations, &plan, &conditions).await?;
     let logs =
         probe.logs.iter().filter(|(slot, _)| slot.role() == role).map(|(_, log)| log.clone());
+
     let streams = probe
         .endings
         .get(&role)
@@ -146,6 +149,7 @@ async fn reject(
     let files = log_sizes()
         .into_keys()
         .map(|path| appended(&path, sizes.get(&path).copied().unwrap_or_default()));
+
     let bodies = probe
         .exchanges_of(role)
         .map(|exchange| String::from_utf8_lossy(&exchange.body).into_owned());

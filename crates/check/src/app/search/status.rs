@@ -140,6 +140,7 @@ fn work_left(costs: &[Cost], failures: usize) -> Option<Duration> {
             |cost: &Cost| cost.first_turn.unwrap_or_default() + cost.later_turns + rest(cost);
         kind().map(total).sum::<Duration>().checked_div(kind().count() as u32)
     });
+
     let left = |cost: &Cost| match cost.first_turn {
         Some(_) => Some(rest(cost)),
         None => mixed.filter(|_| cost.is_mixed).or(same),

@@ -52,6 +52,7 @@ impl<'a> Check<'a> {
                 .notify(&format!("Unless the client migrates, the check will fail: {reason}.")),
             checked => checked?,
         }
+
         let mut selection =
             recorder::record(runner, settings, relay, address, &mut self.saved_requests).await?;
         runner.ignored.check(&runner.testbed.checkpoints.tables())?;
@@ -59,9 +60,11 @@ impl<'a> Check<'a> {
         if selection.selected.is_empty() {
             return inconclusive(explain_empty(&selection, settings));
         }
+
         if selection.primary_count() == 0 && settings.only.is_empty() {
             selection.summary.failure.get_or_insert_with(|| ONLY_INCIDENTAL.to_owned());
         }
+
         context.start_clock();
         context.notify(&format!(
             "Checking {} of {}.",
@@ -73,6 +76,7 @@ impl<'a> Check<'a> {
                 "{count} of them write only to {table}. If that is a cache or a log, --ignore {table} leaves more time for the others."
             ));
         }
+
         let operations = context.project.set_operations(sweep_plan::operations(&selection));
         let replays =
             context.within_time(Box::pin(self.replay_requests(operations, &mut selection))).await;
@@ -85,6 +89,7 @@ impl<'a> Check<'a> {
             let calibration = one.clone().with(other);
             self.turns.add(operations, round, Some(calibration));
         }
+
         let checked = selection.selected.iter().zip(replays).filter(|(_, replays)| *replays);
         selection.summary.checked = checked.map(|(selected, _)| selected.name.clone()).collect();
         for view in &self.runners[0].testbed.checkpoints.unrestored_views {
@@ -107,6 +112,7 @@ impl<'a> Check<'a> {
         for other in &mut *others {
             copied = copied.and(other.testbed.adopt_recording(&mut first.testbed).await);
         }
+
         let calibrations = selection.selected.iter().map(|selected| selected.calibration.clone());
         let requests = Vec::from_iter(operations.iter().zip(calibrations));
         let warm_up = async {
@@ -116,6 +122,7 @@ impl<'a> Check<'a> {
         };
         let (replays, failures) =
             tokio::join!(replay_pass::replay_all(first, operations, selection), warm_up);
+
         let replays = replays?;
         for other in others {
             other.ignored = first.ignored.clone();
@@ -124,6 +131,7 @@ impl<'a> Check<'a> {
             other.testbed.gate().add_background(&first.testbed.gate().borrow().background);
             other.testbed.gate().forget_idle_statements();
         }
+
         let describe = |(index, difference): (usize, String)| {
             let Selected { name, calibration, .. } = &selection.selected[index];
             (replays[index] && calibration.restart_reason.is_none())
@@ -167,6 +175,7 @@ impl<'a> Check<'a> {
                 .await?;
             failed.push((operations, calibration.clone()));
         }
+
         self.clear();
         if let Some(recording) = &mut self.result.recording {
             let operations = || failed.iter().flat_map(|(operations, _)| operations.iter());
@@ -174,9 +183,11 @@ impl<'a> Check<'a> {
                 .checked
                 .retain(|name| operations().any(|(_, it)| it.name.as_ref() == Some(name)));
         }
+
         for (operations, calibration) in failed {
             self.turns.add(operations, 0, Some(calibration));
         }
+
         self.runners[0].testbed.gate().forget_idle_statements();
         self.context.restart_clock();
         Ok(())

@@ -105,6 +105,7 @@ impl Pattern {
         if !runs.iter().all(|run| run.keys().eq(runs[0].keys()) && sizes(run) == sizes(&runs[0])) {
             return None;
         }
+
         let clocks: Vec<Clock> = samples.iter().map(|it| it.clock).collect();
         let mut variables = Variables::default();
         let mut items = Vec::new();
@@ -116,6 +117,7 @@ impl Pattern {
                 items.push(Item::learn(&records, &clocks, &mut variables));
             }
         }
+
         variables.find_identifiers();
         items.sort_by_key(|item| (item.sample.source, item.shape.variety()));
         Some(Self { items, variables, optional_columns })
@@ -286,6 +288,7 @@ fn candidates<'a>(
         let columns = item.columns().filter(|(_, shape)| shape.variety() > 0);
         varying.entry(group(&item.sample)).or_default().extend(columns.map(|(name, _)| name));
     }
+
     let bucket_name = |record: &Record| {
         let group = group(record);
         let varying = varying.get(&group)?;
@@ -301,6 +304,7 @@ fn candidates<'a>(
         of_item.push((bucket, sizes[bucket]));
         sizes[bucket] += 1;
     }
+
     let mut buckets = vec![Vec::new(); sizes.len()];
     for record in groups(records).into_values().flatten() {
         buckets[*names.get(&bucket_name(record)?)?].push(record);

@@ -78,6 +78,7 @@ pub(crate) fn of_rows(changes: &[Change], ignored: &Ignored) -> Vec<Record> {
     for (index, change) in changes.iter().enumerate().filter(|(_, it)| it.count < 0) {
         removed.extend(primary_key(change).map(|key| (key, index)));
     }
+
     let mut is_updated = vec![false; changes.len()];
     // Without a key, a row's old and new versions cancel out if only ignored columns changed.
     let mut counts: BTreeMap<(&str, String), (i64, Record)> = BTreeMap::new();
@@ -103,6 +104,7 @@ pub(crate) fn of_rows(changes: &[Change], ignored: &Ignored) -> Vec<Record> {
             counts.entry(key).or_insert((0, record)).0 += change.count;
         }
     }
+
     for (count, record) in counts.into_values() {
         let effect = if count < 0 { Effect::Deleted } else { Effect::Inserted };
         records.extend(iter::repeat_n(Record { effect, ..record }, count.unsigned_abs() as usize));

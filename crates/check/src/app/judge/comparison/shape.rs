@@ -63,9 +63,11 @@ impl Learner<'_> {
         if values.iter().all(|it| *it == first) {
             return Shape::Literal(first.clone());
         }
+
         if values.iter().any(|it| it.is_null()) {
             return Shape::Any;
         }
+
         let all = |is_alike: &dyn Fn(&Value) -> bool| values.iter().all(|it| is_alike(it));
         match first {
             Value::Object(members)
@@ -270,6 +272,7 @@ impl Matcher<'_> {
             texts[0] += &actual;
             texts[1] += &expected;
         }
+
         match texts {
             _ if !is_aligned && samples.len() == shapes.len() => {
                 // Generated values before the first mismatch are no difference.

@@ -38,6 +38,7 @@ impl Pattern {
             let index = candidates.position(|it| matcher.matches(&item.shape, &it.fields));
             index.map(|it| records.remove(it)).is_none()
         });
+
         items.truncate(RECORDS_MAX);
         let mut differences = Vec::new();
         for record in groups.into_values().flatten().take(RECORDS_MAX) {
@@ -59,6 +60,7 @@ impl Pattern {
                 };
             differences.push(difference(record, kind));
         }
+
         for item in items {
             let kind = self.unpaired(run, Some(item), None, matcher);
             let updated = (kind == DiffKind::Kept).then(|| as_updated(&item.sample, run)).flatten();
@@ -90,6 +92,7 @@ impl Pattern {
         };
         let is_deleted =
             run.records.iter().chain(self.items.iter().map(|it| &it.sample)).any(deletes_it);
+
         match (subject.effect, record) {
             // The other side has no values to compare, and its deletion is a difference already.
             (Effect::Updated, _) if is_deleted => DiffKind::Changed { cells: Vec::new() },
@@ -186,6 +189,7 @@ fn compare(
     if matcher.matches(shape, value) {
         return;
     }
+
     let mut descend = |shape: Option<&Shape>, value: &Value, sample: &Value, path| {
         let literal = Shape::Literal(sample.clone());
         compare(shape.unwrap_or(&literal), value, sample, path, matcher, leaves);
