@@ -24,7 +24,7 @@ async fn database_bench_finds_all_sql_strategies() {
 /// `make bench-real-bugs` prints these cases, and fails unless it finds the race of each.
 #[test]
 fn the_known_races_are_the_cases_of_their_benchmark() {
-    let page = read("docs/check-app.md");
+    let page = read("docs/what-a-pass-proves.md");
     let table = read("benches/real-bugs/cases.tsv");
     let cases: Vec<&str> = table.lines().skip(1).collect();
     for case in &cases {
@@ -35,7 +35,7 @@ fn the_known_races_are_the_cases_of_their_benchmark() {
         let link = format!("https://github.com/{}", report.replace('#', "/issues/"));
         let fixed = if fixed == "-" { "none" } else { fixed };
         let row = format!("| {package} {broken} | [{bug}]({link}) | {fixed} |");
-        assert!(page.contains(&row), "docs/check-app.md lacks {row}");
+        assert!(page.contains(&row), "docs/what-a-pass-proves.md lacks {row}");
     }
     assert!(read("README.md").contains(&format!("[{} known races]", cases.len())));
 }

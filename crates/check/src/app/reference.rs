@@ -205,7 +205,7 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         }
         Verdict::Reply => "The data is right, but a response matches no serial run.",
         Verdict::Cache => {
-            "A Redis value matches no serial run. That includes a lost update in Redis."
+            "A Redis value matches no serial run. The key may be a cache."
         }
         Verdict::Repeat => "A retry repeats an email, or a call without an idempotency key.",
         Verdict::PartialLoss => {

@@ -81,7 +81,13 @@ topics! {
         "libraries.md": "The guarantee and the pitfalls of each language's lock libraries.",
     }
     "Check your code" {
-        "check-app.md": "Find the race in your own checkout, with its source line, also in CI.",
+        "check-app.md": "Find the race in your own checkout, with its source line, and fix it.",
+        "check-app-recording.md": "Take the requests from a browser or from end-to-end tests.",
+        "check-app-services.md": "Check an application on Redis, with workers, or with a mock service.",
+        "check-app-files.md": "Restore the folders that your application writes.",
+        "check-app-operations.md": "Check scripts, retries and crashes without a recording.",
+        "check-app-findings.md": "Causes, verified fixes, source lines and refusals.",
+        "check-app-ci.md": "Fail a CI build on a new race, as on GitHub Actions.",
         "what-a-pass-proves.md": "The limits of check-app, its gaps and excuses, and exit code 2.",
         "check-app-reference.md": "The flags, keys, variables, verdicts and anomalies of check-app.",
         "check.md": "Inject faults into your own Redis lock code, in any language.",
