@@ -37,10 +37,14 @@ fn main() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
-/// Updates the README's uncontended throughputs, and counts them. They are the figures that are
+/// The README quotes the default settings, with this many connections.
+const HEADLINE_CONNECTIONS: f64 = 16.0;
+
+/// Updates the README's throughputs, and counts them. They are the figures that are
 /// followed by ``under `strategy` ``, in a paragraph that contains "purchases/s".
 fn headline(readme: &str, page: &str) -> (String, usize) {
-    let rows = rows(page, "uncontended");
+    let mut rows = rows(page, "connections");
+    rows.retain(|row| row.parameter == Some(HEADLINE_CONNECTIONS));
     let mut count = 0;
     let mut update = |paragraph: &str| {
         // Each word keeps the space or line break after it.
@@ -115,8 +119,9 @@ mod tests {
 
     #[test]
     fn only_throughputs_are_updated() {
-        let page = "<!-- measured: uncontended -->\n\n| strategy | purchases/s |\n|---|---|\n\
-                    | `safe` | 13,000 (12,000–15,000) |\n| `etcd` | 610 (590–620) |\n<!-- end -->";
+        let page = "<!-- measured: connections -->\n\n| strategy | connections | purchases/s |\n\
+                    |---|---|---|\n| `safe` | 1 | 2,400 (2,200–3,200) |\n\
+                    | `safe` | 16 | 13,000 (12,000–15,000) |\n| `etcd` | 16 | 610 (590–620) |\n<!-- end -->";
         let readme = |safe: &str, etcd: &str| {
             format!(
                 "It sold 50 under `safe`.\n\n- 32 clients: {safe} purchases/s under `safe`, 7 \
