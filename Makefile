@@ -31,7 +31,7 @@ install-run:
 	@scripts/need cc build-essential
 	@command -v valkey-server >/dev/null || scripts/need redis-server redis-server
 
-# The build toolchain.
+# Building needs nothing more than running does.
 install-build: install-run
 
 # The backends of all strategies, and libfaketime for clock steps.
@@ -129,7 +129,6 @@ install-examples:
 	@ruby -e 'gem "puma"' 2>/dev/null || scripts/need - puma
 	@scripts/need bundle ruby-bundler
 	@ruby -e 'gem "webrick"' 2>/dev/null || scripts/need - ruby-webrick
-	@ruby -e 'gem "puma"' 2>/dev/null || scripts/need - puma
 	@ruby -e 'gem "activerecord"' 2>/dev/null || scripts/need - ruby-activerecord
 	@ruby -e 'gem "pg"' 2>/dev/null || scripts/need - ruby-pg
 	@ruby -e 'gem "mysql2"' 2>/dev/null || scripts/need - ruby-mysql2
@@ -191,9 +190,11 @@ run-all:
 servers: install-servers
 test-checkers: test-check test-check-app
 
-# The timeout keeps a test binary from hanging forever.
-HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
+# Several parts, so that each takes less than the 40 minutes of scripts/deadline.
 EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-other-cases
+
+HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
+# The timeout keeps a test binary from hanging forever.
 test test-slow test-required $(EXHAUSTIVE): export CARGO_TARGET_$(HOST)_RUNNER := $(CURDIR)/scripts/deadline
 test test-slow test-required $(EXHAUSTIVE): export LOCKLAB_TEST_BINARY_IS_BUILT := 1
 
@@ -220,7 +221,6 @@ test-required: install-test-all ## run the slow tests that every change must pas
 
 test-exhaustive: $(EXHAUSTIVE) ## run the daily and weekly tests: more seeds, libraries and variants
 
-# Several parts, so that each takes less than the 40 minutes of scripts/deadline.
 $(EXHAUSTIVE): install-test-all install-examples
 test-variants:
 	@scripts/test-stage $@
@@ -289,9 +289,6 @@ nemesis: install-servers build ## run the chaos test. FOR sets the duration, and
 	@# Without a rate limit, clients starve the checker of CPU, and few faults are injected.
 	target/release/locklab nemesis --duration $(or $(FOR),120s) --rate $(or $(RATE),150) $(if $(SEED),--seed $(SEED))
 
-# The build that is published.
-DIST := cargo build --quiet --profile dist --locked --package locklab
-
 packages: install-build ## build a wheel and an npm package with the binary, in target/packages
 	packaging/build-wheel dist
 	packaging/pack-npm
@@ -313,6 +310,9 @@ soak: install-backends ## check that memory, file descriptors, connections and w
 fuzz: install-build ## fuzz the input parsers. FOR sets the seconds for each
 	@command -v cargo-fuzz >/dev/null || cargo install --quiet --locked --root .venv cargo-fuzz@0.13.1
 	fuzz/run $(or $(FOR),60)
+
+# The build that is published.
+DIST := cargo build --quiet --profile dist --locked --package locklab
 
 docs: install-backends install-browser install-check ## rerun the commands shown in docs/, and update their output
 	$(DIST)
