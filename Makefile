@@ -1,7 +1,7 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all dashboards dashboards-down servers binary build test-build test test-slow test-current test-all \
   test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases test-client-cases test-kind-cases test-other-cases case record-case \
-  test-current-cases test-nemesis test-packages lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
+  test-current-cases test-nemesis test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
 .NOTPARALLEL:
@@ -245,6 +245,9 @@ case: ## run cases of tests/check-app/cases.tsv on real servers, and print their
 record-case: ## run those cases, save their runs, and update their snapshots
 	@$(CASES) --record '$(NAME)'
 	INSTA_UPDATE=always cargo test --quiet --locked --workspace --test saved_runs
+
+test-sql-parser: install-build ## compare what check-app reads from each saved statement with the crate sqlparser
+	cargo test --quiet --locked --workspace --lib --features locklab-check/sql-parser-test sql_parser_tests
 
 test-nemesis: install-backends test-build ## run two minutes of nemesis, with the build of the tests
 	target/debug/locklab nemesis --duration 120s --rate 100 --seed 1

@@ -6,4 +6,6 @@ pub(crate) mod footprint;
 pub(crate) mod parsed;
 pub(crate) mod reply;
 pub(crate) mod sql_facts;
+#[cfg(all(test, feature = "sql-parser-test"))]
+mod sql_parser_tests;
 pub(crate) mod sql_tokenizer;
