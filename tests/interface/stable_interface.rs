@@ -21,7 +21,8 @@ fn flags() -> impl Iterator<Item = String> {
         let defaults = flag.get_default_values().iter().map(|value| value.to_string_lossy());
         let defaults = defaults.collect::<Vec<_>>().join(",");
         // The default of a seed is another one each time.
-        let default = if flag.is_hide_default_value_set() { "" } else { &*defaults };
+        let is_unstable = flag.is_hide_default_value_set() && flag.get_id() != "budget";
+        let default = if is_unstable { "" } else { &*defaults };
         let names = flag.get_long().into_iter().chain(flag.get_all_aliases().unwrap_or_default());
         names
             .map(|name| format!("flag {command} --{name} {variable} {default}"))

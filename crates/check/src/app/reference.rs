@@ -57,6 +57,7 @@ fn flags() -> String {
         let default = flag
             .get_default_values()
             .first()
+            .filter(|_| !flag.is_hide_default_value_set())
             .map(|value| format!(" The default is `{}`.", value.display()));
         let help = flag
             .get_long_help()
@@ -204,9 +205,7 @@ fn verdict(verdict: Verdict) -> Vec<String> {
             "Two `INSERT … VALUES` list the same unique keys in opposite orders, so they can deadlock."
         }
         Verdict::Reply => "The data is right, but a response matches no serial run.",
-        Verdict::Cache => {
-            "A Redis value matches no serial run. The key may be a cache."
-        }
+        Verdict::Cache => "A Redis value matches no serial run. The key may be a cache.",
         Verdict::Repeat => "A retry repeats an email, or a call without an idempotency key.",
         Verdict::PartialLoss => {
             "An idempotent operation reported success after a database error, and did only part of its work."

@@ -177,8 +177,9 @@ pub struct CheckAppArgs {
     pub(crate) replay: Option<Replay>,
 
     /// The most schedules to run for each pair of operations, not counting those that only swap A
-    /// and B. Without this flag, every schedule with one pause runs, even if there are more
-    #[arg(long, value_name = "N", default_value_t = 150)]
+    /// and B. Without this flag, every schedule with one pause runs, and then others until 150 have
+    /// run
+    #[arg(long, value_name = "N", default_value_t = 150, hide_default_value = true)]
     #[arg(value_parser = number::between::<u16>(1, 10_000))]
     pub(crate) budget: u16,
 
