@@ -2,14 +2,35 @@
 //! under those verdicts.
 
 use crate::app::{
-    judge::{baseline::Baseline, comparison::record::Source, harm::Harm, outcome::Run},
+    judge::{
+        baseline::Baseline, comparison::record::Source, harm::Harm, outcome::Run,
+        references::Reference,
+    },
     model::{exchange::Exchange, ids::Role, plan::Experiment, verdict::Verdict},
 };
 
 pub(crate) fn of(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
     let mut harms = without_refusals(run, baseline);
     harms.extend(with_keys_as_cache(harm, run));
+    harms.extend(beside_other_orders(harm, run, baseline));
     harms
+}
+
+/// If no serial order has the successes of a race, the nearest one depends on how often each has
+/// run. Case: `finding-one_cause`.
+fn beside_other_orders(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
+    if harm.verdict != Verdict::Race || harm.serial_successes == run.outcome.succeeded {
+        return Vec::new();
+    }
+
+    let keys = || harm.differences.iter().filter(|it| it.source == Source::Redis).cloned();
+    let beside = |order: &Reference| {
+        let rows = order.pattern.differences(run.outcome.sample(), false);
+        (!rows.is_empty()).then(|| Harm::new(Verdict::Race, keys().chain(rows).collect(), order))
+    };
+    let others =
+        baseline.references.all.iter().filter(|it| it.is_complete() && it.plan != harm.nearest);
+    others.filter_map(beside).collect()
 }
 
 /// Beside an SQL database, every Redis key counted as a cache, which wrong rows would hide.
