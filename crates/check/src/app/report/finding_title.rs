@@ -419,14 +419,20 @@ pub(super) fn evidence(run: &Run, operations: &OperationPair<'_>) -> Vec<Excerpt
     excerpts
 }
 
-/// For example, "A succeeds, B fails".
+/// For example, "A succeeds, B is refused".
 pub(super) fn successes(run: &Run) -> String {
     let operations = run.plan.order.iter().filter(|it| run.endings.contains_key(it));
     let text = |role: &Role| {
         format!(
             "{} {}",
             role.letter(),
-            if run.outcome.succeeded.contains(role) { "succeeds" } else { "fails" }
+            if run.outcome.succeeded.contains(role) {
+                "succeeds"
+            } else if run.outcome.errors.contains_key(role) {
+                "fails"
+            } else {
+                "is refused"
+            }
         )
     };
     operations.map(text).collect::<Vec<_>>().join(", ")

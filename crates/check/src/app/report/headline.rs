@@ -391,7 +391,7 @@ fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Cav
         );
     }
     if check.project.operations().len() == 1 && scope::lacks_refusal(check) {
-        line += " If B should fail there, the code is wrong even without concurrency: --invariant tests that.";
+        line += " If B should be refused there, the code is wrong even without concurrency: --invariant tests that.";
     }
     line
 }

@@ -190,7 +190,7 @@ impl Writer {
             );
             return self.paragraph(
                 0,
-                &format!("Ran {schedules}. --details and --html show every step. To let the check pass with these findings, add --accept once."),
+                &format!("Ran {schedules}. --details and --html show every step. To let the check pass with these findings, run it once with --accept."),
                 Style::new(),
             );
         }
