@@ -94,7 +94,8 @@ impl<'a> Baseline<'a> {
         self.sends_no_time && !self.stores_time()
     }
 
-    /// Whether a serial order has run after this Unix time.
+    /// Whether a kept sample of this order began after this Unix time. An older one may differ
+    /// from a suspect only because time has passed.
     pub(crate) fn has_run_since(&self, plan: &Plan, time: f64) -> bool {
         let references = self.references.all.iter().filter(|reference| reference.plan == *plan);
         references.flat_map(|reference| &reference.samples).any(|sample| sample.clock.start > time)

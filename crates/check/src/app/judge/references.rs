@@ -106,16 +106,16 @@ impl References {
         if self.peers(outcome).next().is_none() {
             let nearest = self.nearest(outcome);
             let diffs = nearest.pattern.differences(outcome.sample(), false);
-            let may_be_id =
-                self.has_single_sample(&nearest.plan) && diffs.iter().any(RecordDiff::is_in_key);
+            let may_be_id = self.has_unrepeated_outcome(&nearest.plan)
+                && diffs.iter().any(RecordDiff::is_in_key);
             plans.extend(may_be_id.then(|| nearest.plan.clone()));
         }
         plans
     }
 
-    /// Whether an outcome of this order has occurred once, so that its generated values look like
-    /// constants.
-    pub(crate) fn has_single_sample(&self, plan: &Plan) -> bool {
+    /// Whether some outcome of this order has occurred only once, so that its generated values
+    /// still look like constants.
+    pub(crate) fn has_unrepeated_outcome(&self, plan: &Plan) -> bool {
         self.all.iter().any(|it| it.plan == *plan && it.samples.len() < 2)
     }
 

@@ -285,7 +285,8 @@ fn is_skipped_turn(comparison: &Comparison<'_>, difference: &Difference) -> bool
     }
 }
 
-/// The serial order lacks the operation, so whatever it has changed is a difference of its own.
+/// Admits A's failure if the run is compared with B alone. Any row that A has left behind is a
+/// further difference, which this does not admit.
 ///
 /// ```text
 /// A: SELECT version,                UPDATE … WHERE version -> 0 rows, 409

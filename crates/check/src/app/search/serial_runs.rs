@@ -152,7 +152,7 @@ fn unlearned_orders(baseline: &Baseline<'_>, run: &Run) -> Vec<Plan> {
     // A retry is compared with one run, whichever of its two attempts succeed.
     if baseline.operations.experiment(run) != Experiment::Interleave {
         let compared = suspects::harms(baseline, run).into_iter().map(|harm| harm.nearest);
-        plans.splice(..0, compared.filter(|plan| baseline.references.has_single_sample(plan)));
+        plans.splice(..0, compared.filter(|plan| baseline.references.has_unrepeated_outcome(plan)));
     }
     plans
 }
