@@ -30,11 +30,15 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
         return None;
     }
 
+    let rivals_table = run.timeline[back.from].statement.target.as_ref();
+    let uses_rivals_table = rivals_table.is_none_or(|it| step.statement.tables.contains(it));
     let (event, advice) = match &step.reply {
         Reply::Rows { count: 0, .. } if step.statement.is_locking() => {
             ("locking read found no row", Advice::CheckLockedRow)
         }
-        _ if step.is_void_write() => ("write changed no row", Advice::CheckRowCount),
+        _ if step.is_void_write() && uses_rivals_table => {
+            ("write changed no row", Advice::CheckRowCount)
+        }
         reply if reply.conflict() == Some(Conflict::Constraint) => {
             ("write violated a constraint", Advice::StopAfterViolation)
         }

@@ -9,7 +9,10 @@ use crate::app::{
         failed_run::FailedRun,
     },
     judge::{
-        comparison::record_diff::Cell,
+        comparison::{
+            record::{self, Record},
+            record_diff::Cell,
+        },
         graph::{Dependency, DependencyKind},
         timeline::Timeline,
     },
@@ -23,6 +26,7 @@ use crate::app::{
             sql_tokenizer::Assignment,
         },
         step::{Step, StepIndex},
+        table,
         verdict::Verdict,
     },
 };
@@ -122,6 +126,21 @@ impl<'a> StaleRead<'a> {
         let is_shared = |column: &str| earlier.is_insert() || earlier.clauses.assigns(column);
         self.back.kind == DependencyKind::WriteWrite
             && later.clauses.assignments.iter().any(|it| !it.is_relative && is_shared(&it.column))
+            && !self.upserts_other_row()
+    }
+
+    /// Whether the victim's write is an upsert, and the rival's does not name the key of its row.
+    fn upserts_other_row(self) -> bool {
+        let [earlier, later] =
+            [self.back.from, self.back.to].map(|it| &self.timeline[it].statement);
+        let names = |statement: &Statement, row: &Record| {
+            let mut key = row.fields().filter(|(name, _)| row.key.contains(name));
+            key.all(|(_, value)| statement.full_text.contains(&*record::text(value)))
+        };
+        let is_written =
+            |row: &&Record| later.target == Some(table::word(&row.name)) && names(later, row);
+        let mut rows = self.timeline.run.outcome.effects().filter(is_written);
+        later.is_insert() && rows.any(|row| !names(earlier, row))
     }
 
     /// Whether the read has returned the row that the rival then changed, so that it could lock it.
