@@ -94,8 +94,10 @@ enum Probe {
     Harmful,
     /// With the subjects that differ all the same.
     Harmless(BTreeSet<String>),
-    /// The pause was not reached, or another error ended the operation first.
+    /// Another error ended the operation first.
     Unknown,
+    /// The finding's run has a step that this one lacks, so their pauses may not correspond.
+    Unreached,
 }
 
 struct Bisection<'b, 'a> {
@@ -124,6 +126,7 @@ impl Bisection<'_, '_> {
             let index = self.next_probe(order, &groups, window.as_ref());
             match self.probe(order, &groups[index]).await? {
                 Probe::Harmful => groups.truncate(index),
+                Probe::Unreached => return Ok(None),
                 Probe::Unknown => drop(groups.remove(index)),
                 Probe::Harmless(unaffected) => {
                     window = groups
@@ -164,7 +167,7 @@ impl Bisection<'_, '_> {
 
         let probe = self
             .known(order, group)
-            .map_or(Probe::Unknown, |symptoms| compare(self.finding, symptoms));
+            .map_or(Probe::Unreached, |symptoms| compare(self.finding, symptoms));
         if let Some(pause) = group.last().map(|it| debug_log::pause(&self.finding.run, *it)) {
             self.baseline.operations.log(format_args!("moved the pause to {pause}: {probe:?}"));
         }
