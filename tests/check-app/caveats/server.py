@@ -106,9 +106,12 @@ def rare_value() -> None:
 
 
 def conflict_reply() -> Reply:
-    if not sql(STOCK):
-        return 200, "sold out"
-    return 200, "yours" if sql(TAKE) else "another buyer was faster"
+    """Optimistic locking that retries, and says so."""
+    restock = "UPDATE products SET stock = stock + 1 WHERE id = 1 AND stock = %s RETURNING id"
+    reply = "restocked"
+    while not sql(restock, sql(STOCK)):
+        reply = "restocked after a retry"
+    return 200, reply
 
 
 def other_refusal() -> Reply:

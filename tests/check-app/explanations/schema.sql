@@ -4,6 +4,7 @@ CREATE TABLE invoices (id serial PRIMARY KEY, order_id int, number int UNIQUE);
 CREATE TABLE shelves (id int PRIMARY KEY, is_closed boolean);
 CREATE TABLE books (title text PRIMARY KEY, shelf int);
 CREATE TABLE counters (name text PRIMARY KEY, total int, touched int);
+CREATE TABLE loans (id serial PRIMARY KEY, shelf int REFERENCES shelves INITIALLY DEFERRED);
 INSERT INTO session VALUES (1, 'draft');
 INSERT INTO shelves VALUES (1, false), (2, false);
 INSERT INTO books VALUES ('Emma', 2);

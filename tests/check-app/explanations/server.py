@@ -106,7 +106,7 @@ def enable(db: Connection) -> int:
 
 
 def discard(db: Connection) -> int:
-    """The counter invalidates a cache, and is right in any order."""
+    """The check reads the counter, and the `DELETE` of no row decides nothing."""
     if one(db, "SELECT touched FROM counters"):
         return 404
     with db.transaction():
@@ -209,6 +209,93 @@ def double(db: Connection) -> int:
     """It writes what it has read, but the read has computed that."""
     touched = one(db, "SELECT 2 * touched + 1 AS touched FROM counters WHERE name = 'likes'")
     db.execute("UPDATE counters SET total = 9, touched = %s WHERE name = 'likes'", [touched])
+    return 200
+
+
+def watch(db: Connection) -> int:
+    """The list is stale too, but the count would still stop the insert."""
+    numbers = db.execute("SELECT number FROM invoices WHERE order_id = 5").fetchall()
+    count = "SELECT count(*) FROM invoices WHERE order_id = 5 AND number IS NULL"
+    if (None,) not in numbers and not one(db, count):
+        db.execute("INSERT INTO invoices (order_id, number) VALUES (5, NULL)")
+    return 200
+
+
+def watch_by_list(db: Connection) -> int:
+    """An order may have many invoices, so a unique key on the condition would be wrong."""
+    if (None,) not in db.execute("SELECT number FROM invoices WHERE order_id = 5").fetchall():
+        db.execute("INSERT INTO invoices (order_id, number) VALUES (5, NULL)")
+    return 200
+
+
+def iterate(db: Connection) -> int:
+    one(db, "SELECT shelf FROM books")
+    with db.transaction(), db.cursor("books") as cursor:
+        for _ in cursor.execute("SELECT title FROM books WHERE shelf = 2").fetchall():
+            db.execute("UPDATE counters SET total = total + 1")
+        db.execute("UPDATE books SET shelf = 1")
+    return 200
+
+
+def log_and_register(db: Connection) -> int:
+    """Every order leaves the invoice, so a transaction would fix nothing."""
+    db.execute("INSERT INTO invoices (order_id) VALUES (6)")
+    register(db)
+    return 200
+
+
+def rename(db: Connection) -> int:
+    """A correct get-or-create lies between the stale read and its write."""
+    total = one(db, "SELECT total FROM counters WHERE name = 'likes'")
+    with suppress(UniqueViolation):
+        register(db)
+    db.execute("UPDATE counters SET total = %s WHERE name = 'likes'", [total + 1])
+    return 200
+
+
+def vote(db: Connection) -> int:
+    """The counter is stale too, but only the sum decides."""
+    one(db, "SELECT * FROM counters")
+    with db.transaction():
+        if one(db, "SELECT sum(order_id) FROM invoices"):
+            return 422
+        db.execute("INSERT INTO invoices (order_id) VALUES (7)")
+        db.execute("UPDATE counters SET total = total + 1")
+    return 201
+
+
+def lend(db: Connection) -> int:
+    return 201 if db.execute("INSERT INTO loans (shelf) SELECT id FROM shelves").rowcount else 404
+
+
+def cascade(db: Connection) -> int:
+    """It misses a new loan, which the commit notices."""
+    loans = db.execute("SELECT id FROM loans WHERE shelf = 1").fetchall()
+    with db.transaction():
+        db.execute("UPDATE loans SET shelf = NULL WHERE shelf = 9")
+        for loan in loans:
+            db.execute("DELETE FROM loans WHERE id = %s", loan)
+        db.execute("DELETE FROM shelves WHERE id = 1")
+    return 200
+
+
+def show_after_touch(db: Connection) -> str:
+    """Only the reply is stale: nothing is lost."""
+    total = one(db, "SELECT total, touched FROM counters")
+    db.execute("UPDATE counters SET total = total + 1, touched = 1")
+    return str(total)
+
+
+def deposit(db: Connection) -> int:
+    with db.transaction():
+        db.execute("UPDATE counters SET total = %s", [one(db, "SELECT total FROM counters") + 5])
+    return 200
+
+
+def withdraw(db: Connection) -> int:
+    """It has the statements of `deposit`, but needs a fix of its own."""
+    with db.transaction():
+        db.execute("UPDATE counters SET total = %s", [one(db, "SELECT total FROM counters") - 2])
     return 200
 
 

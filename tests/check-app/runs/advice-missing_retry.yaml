@@ -1,24 +1,27 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [likes, posts], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {likes: [posts], posts: [likes]}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog: {tables: [likes, posts], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, unique: {posts: ["1:id"]}, cascading: [], neighbours: {likes: [posts], posts: [likes]}, is_mutable: false}
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [2, 3], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [4, 6], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &19 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &27
-        - &19 {slot: A, statement: &1 {Sql: [[SELECT likes FROM posts WHERE id = 1, []]]}, preamble: &2 [BEGIN ISOLATION LEVEL REPEATABLE READ], session: {Sql: 1}, stage: Delivered, reply: &6 {Rows: {columns: [likes], first: ["0"], count: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &20 {slot: A, statement: &7 {Sql: [[UPDATE posts SET likes = $1 WHERE id = 1, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Written: {matched: 1, changed: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &21 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &20
+        - &33 {slot: A, statement: &1 {Sql: [[SELECT likes FROM posts WHERE id = 1, []]]}, preamble: &2 [BEGIN ISOLATION LEVEL REPEATABLE READ], session: {Sql: 1}, stage: Delivered, reply: &6 {Rows: {columns: [likes], first: ["0"], count: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &44 {slot: A, statement: &7 {Sql: [[UPDATE posts SET likes = $1 WHERE id = 1, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Written: {matched: 1, changed: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &45 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *1, preamble: *2, session: {Sql: 2}, stage: Delivered, reply: &8 {Rows: {columns: [likes], first: ["1"], count: 1}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: &9 {Sql: [[UPDATE posts SET likes = $1 WHERE id = 1, ["2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &56 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &28 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &29
-        - &52 [&34 {id: &13 {actor: A, label: 18113354, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [&48 {id: &14 {actor: A, label: 3556588673, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &34 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &21 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &22
+        - &35 [&38 {id: &13 {actor: A, label: 18113354, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &52 [{id: &14 {actor: A, label: 3556588673, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: &10 {actor: B, label: 18113354, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: &11 {actor: B, label: 3556588673, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -28,16 +31,16 @@ Checked:
         endings: &16 {A: &4 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798582073.2360163, length: 2.324500560760498}
-          changes: &17 [&22 {table: &5 {name: posts, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: likes, is_key: false, data_type: "", is_generated: false}], quoted: public.posts, is_view: false}, row: ["1", "0"], count: -1}, {table: *5, row: ["1", "2"], count: 1}]
+          clock: {start: 1798744747.5896225, length: 5.662293434143066}
+          changes: &17 [&26 {table: &5 {name: posts, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: likes, is_key: false, data_type: "", is_generated: false}], quoted: public.posts, is_view: false}, row: ["1", "0"], count: -1}, {table: *5, row: ["1", "2"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &18 [12399, 18213, 22883, 24568, 34329, 34951, 35219, 38343, 38969, 39227, 39803, 39925, 39937, 40115, 40467, 40963, 42941, 43701, 44789, 44867, 45067, 45361]
+          ports: &18 [14046, 15543, 21336, 23457, 33429, 33883, 33953, 34725, 35175, 35849, 36053, 36509, 36989, 37859, 39425, 40569, 41629, 41929, 43021, 43189, 43823, 45215]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
         - &23 {slot: B, statement: *1, preamble: *2, session: {Sql: 1}, stage: Delivered, reply: *6, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -45,11 +48,11 @@ Checked:
         - &25 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *1, preamble: *2, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &45 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &68 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace:
-        - [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &69 [&56 {id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [&61 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -59,7 +62,7 @@ Checked:
         endings: *16
         logs: {}
         state:
-          clock: {start: 1798582075.575842, length: 2.7054266929626465}
+          clock: {start: 1798744753.288727, length: 5.113537549972534}
           changes: *17
           calls: []
           violation: null
@@ -68,61 +71,17 @@ Checked:
           ports: *18
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *19
         fault: null
-        steps: &40
-        - *19
-        - *20
-        - *21
-        events: &41 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
-        trace: &42 [[{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *15, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: []
-        endings: &43 {A: *4}
-        logs: {}
-        state:
-          clock: {start: 1798582078.2953782, length: 1.271806240081787}
-          changes: &26 [*22, {table: *5, row: ["1", "1"], count: 1}]
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *18
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &30
-        - *23
-        - *24
-        - *25
-        events: &31 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
-        trace: &32 [[{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: []
-        endings: &33 {B: *4}
-        logs: {}
-        state:
-          clock: {start: 1798582079.5745897, length: 1.2410099506378174}
-          changes: *26
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *18
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *27
-        events: *28
-        trace: *29
+        steps: *20
+        events: *21
+        trace: *22
         reached: 0
         exchanges: []
         endings: *16
         logs: {}
         state:
-          clock: {start: 1798582080.823325, length: 2.952012538909912}
+          clock: {start: 1798744741.5250616, length: 6.01817512512207}
           changes: *17
           calls: []
           violation: null
@@ -134,18 +93,21 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B], pauses: []}
+          plan: &27 {order: [B], pauses: [], swaps_workers: false}
           fault: null
-          steps: *30
-          events: *31
-          trace: *32
+          steps: &28
+          - *23
+          - *24
+          - *25
+          events: &29 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
+          trace: &30 [[{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
           reached: 0
           exchanges: []
-          endings: *33
+          endings: &31 {B: *4}
           logs: {}
           state:
-            clock: {start: 1798582088.4889247, length: 2.6312131881713867}
-            changes: *26
+            clock: {start: 1798744765.184644, length: 2.62890362739563}
+            changes: &32 [*26, {table: *5, row: ["1", "1"], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -154,38 +116,38 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *27
           fault: null
-          steps: *27
-          events: *28
-          trace: *29
+          steps: *28
+          events: *29
+          trace: *30
+          reached: 0
+          exchanges: []
+          endings: *31
+          logs: {}
+          state:
+            clock: {start: 1798744767.8556492, length: 1.9003427028656006}
+            changes: *32
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *18
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *19
+          fault: null
+          steps: *20
+          events: *21
+          trace: *22
           reached: 0
           exchanges: []
           endings: *16
           logs: {}
           state:
-            clock: {start: 1798582091.1358843, length: 5.558077812194824}
+            clock: {start: 1798744769.7851887, length: 3.8424384593963623}
             changes: *17
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *18
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps: *30
-          events: *31
-          trace: *32
-          reached: 0
-          exchanges: []
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798582096.7132273, length: 4.9875710010528564}
-            changes: *26
             calls: []
             violation: null
             keys: []
@@ -195,25 +157,25 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &35 {order: [A, B], pauses: [*14]}
+            plan: &36 {order: [A, B], pauses: [*14], swaps_workers: false}
             fault: null
-            steps: &36
-            - *23
-            - &44 {slot: A, statement: *1, preamble: *2, session: {Sql: 2}, stage: Delivered, reply: *6, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &46 {Error: {message: could not serialize access due to concurrent update, conflict: Serialization}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *24
-            - *25
-            events: &37 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: &38
-            - &47 [*34, 1]
-            - &49 [&53 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 0]
-            - &58 [&50 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            steps: &65
+            - *33
+            - &59 {slot: A, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &37 {Error: {message: could not serialize access due to concurrent update, conflict: Serialization}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &51 {slot: B, statement: *1, preamble: *2, session: {Sql: 2}, stage: Delivered, reply: *6, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &58 {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *34
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Ended: A}]
+            trace:
+            - *35
+            - &64 [&39 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &40 [&53 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &41 [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&42 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             reached: 1
             exchanges: []
-            endings: &39
-              A: &51
+            endings: &43
+              A: &54
                 has_succeeded: false
                 exit: {Code: 1}
                 stdout: ""
@@ -221,8 +183,8 @@ Checked:
               B: *4
             logs: {}
             state:
-              clock: {start: 1798582085.6626644, length: 2.792754650115967}
-              changes: *26
+              clock: {start: 1798744761.3681061, length: 3.7736663818359375}
+              changes: *32
               calls: []
               violation: null
               keys: []
@@ -232,37 +194,28 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *35
+          - plan: *36
             fault: null
-            steps: *36
-            events: *37
-            trace: *38
+            steps:
+            - *23
+            - &67 {slot: A, statement: *1, preamble: *2, session: {Sql: 2}, stage: Delivered, reply: *6, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *37, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *24
+            - *25
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace:
+            - [*38, 1]
+            - [*39, 0]
+            - *40
+            - *41
+            - [*42, 2]
             reached: 1
             exchanges: []
-            endings: *39
+            endings: *43
             logs: {}
             state:
-              clock: {start: 1798582101.72521, length: 3.407083511352539}
-              changes: *26
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *18
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *35
-            fault: null
-            steps: *36
-            events: *37
-            trace: *38
-            reached: 1
-            exchanges: []
-            endings: *39
-            logs: {}
-            state:
-              clock: {start: 1798582105.1572292, length: 2.8021042346954346}
-              changes: *26
+              clock: {start: 1798744773.6580305, length: 2.7685322761535645}
+              changes: *32
               calls: []
               violation: null
               keys: []
@@ -273,19 +226,43 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *13, unaffected: []}]}
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: &46 {order: [A], pauses: [], swaps_workers: false}
           fault: null
-          steps: *40
-          events: *41
-          trace: *42
+          steps: &47
+          - *33
+          - *44
+          - *45
+          events: &48 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
+          trace: &49 [[{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *15, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
           reached: 0
           exchanges: []
-          endings: *43
+          endings: &50 {A: *4}
           logs: {}
           state:
-            clock: {start: 1798582110.2801309, length: 2.3107147216796875}
-            changes: *26
+            clock: {start: 1798744779.7222161, length: 2.460240125656128}
+            changes: *32
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *18
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *46
+          fault: null
+          steps: *47
+          events: *48
+          trace: *49
+          reached: 0
+          exchanges: []
+          endings: *50
+          logs: {}
+          state:
+            clock: {start: 1798744782.207186, length: 2.5382657051086426}
+            changes: *32
             calls: []
             violation: null
             keys: []
@@ -295,30 +272,30 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*15]}
+            plan: {order: [A, B], pauses: [*15], swaps_workers: false}
             fault: null
             steps:
-            - *23
+            - *33
             - *44
-            - {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *45
-            - {slot: B, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *46, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 0}, {Waited: 4}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Ended: B}]
+            - *51
+            - &55 {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *37, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 4}, {Ended: A}, {Ended: B}]
             trace:
-            - *47
-            - [*48, 2]
-            - *49
-            - [*50, 4]
-            - [{id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - *35
+            - *52
+            - [*39, 3]
+            - [*53, 4]
+            - [{id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             reached: 1
             exchanges: []
-            endings: &54
+            endings: &57
               A: *4
-              B: *51
+              B: *54
             logs: {}
             state:
-              clock: {start: 1798582107.9837656, length: 2.2717342376708984}
-              changes: *26
+              clock: {start: 1798744776.4619503, length: 3.213042736053467}
+              changes: *32
               calls: []
               violation: null
               keys: []
@@ -333,28 +310,28 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*14, *11]}
+            plan: {order: [B, A], pauses: [*11], swaps_workers: false}
             fault: null
             steps:
-            - *19
-            - *20
-            - &55 {slot: B, statement: *1, preamble: *2, session: {Sql: 2}, stage: Delivered, reply: *6, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *46, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *21
-            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Answered: 4}, {Ended: A}, {Answered: 3}, {Ended: B}]
+            - *33
+            - *51
+            - *55
+            - *44
+            - *45
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 2}, {Ended: B}]
             trace:
-            - *52
-            - &57 [*53, 2]
-            - &59 [{id: *14, position: 0, pauses_before: 2, is_uncontended: false}, 1]
-            - [{id: *15, position: 0, pauses_before: 2, is_uncontended: false}, 4]
-            - [{id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 3]
-            reached: 2
+            - &60 [*56, 1]
+            - &62 [&70 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 0]
+            - &71 [&63 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            reached: 1
             exchanges: []
-            endings: *54
+            endings: *57
             logs: {}
             state:
-              clock: {start: 1798582112.6133459, length: 2.9928336143493652}
-              changes: *26
+              clock: {start: 1798744784.776851, length: 3.703996181488037}
+              changes: *32
               calls: []
               violation: null
               keys: []
@@ -366,31 +343,67 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
-          count: 2
+          count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*14, *12]}
+            plan: {order: [B, A], pauses: [*12], swaps_workers: false}
             fault: null
             steps:
-            - *19
-            - {slot: A, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *46, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *55
-            - {slot: B, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *56
-            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Waited: 1}, {Answered: 4}, {Answered: 1}, {Ended: B}, {Ended: A}]
-            trace:
-            - *52
-            - *57
+            - *33
+            - *51
             - *58
+            - *34
             - *59
-            - [{id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 4]
-            reached: 2
+            events: [{Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 0}, {Waited: 4}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Ended: A}]
+            trace:
+            - *60
+            - [*61, 2]
+            - *62
+            - [*63, 4]
+            - [{id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            reached: 1
             exchanges: []
-            endings: *39
+            endings: *43
             logs: {}
             state:
-              clock: {start: 1798582118.8432999, length: 3.458625078201294}
-              changes: *26
+              clock: {start: 1798744788.524597, length: 4.716469049453735}
+              changes: *32
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *18
+              delay_queues: []
+              has_unread_keys: false
+          number: 4
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*14, *11], swaps_workers: false}
+            fault: null
+            steps:
+            - *33
+            - *44
+            - *51
+            - *55
+            - *45
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Answered: 4}, {Ended: A}, {Answered: 3}, {Ended: B}]
+            trace:
+            - *35
+            - *64
+            - &66 [{id: *14, position: 0, pauses_before: 2, is_uncontended: false}, 1]
+            - [{id: *15, position: 0, pauses_before: 2, is_uncontended: false}, 4]
+            - [{id: *11, position: 1, pauses_before: 2, is_uncontended: true}, 3]
+            reached: 2
+            exchanges: []
+            endings: *57
+            logs: {}
+            state:
+              clock: {start: 1798744793.2755516, length: 4.624192714691162}
+              changes: *32
               calls: []
               violation: null
               keys: []
@@ -402,6 +415,109 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
+          count: 2
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*14, *12], swaps_workers: false}
+            fault: null
+            steps: *65
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Waited: 1}, {Answered: 4}, {Answered: 1}, {Ended: B}, {Ended: A}]
+            trace:
+            - *35
+            - *64
+            - *40
+            - *66
+            - [{id: *12, position: 1, pauses_before: 2, is_uncontended: true}, 4]
+            reached: 2
+            exchanges: []
+            endings: *43
+            logs: {}
+            state:
+              clock: {start: 1798744802.7962348, length: 4.6059253215789795}
+              changes: *32
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *18
+              delay_queues: []
+              has_unread_keys: false
+          number: 7
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*11, *14], swaps_workers: false}
+            fault: null
+            steps:
+            - *33
+            - *51
+            - *58
+            - *59
+            - *34
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Paused: 3}, {Answered: 2}, {Answered: 4}, {Ended: B}, {Answered: 3}, {Ended: A}]
+            trace:
+            - *60
+            - *62
+            - [&72 {id: *11, position: 0, pauses_before: 2, is_uncontended: false}, 2]
+            - [{id: *12, position: 0, pauses_before: 2, is_uncontended: false}, 4]
+            - [{id: *14, position: 1, pauses_before: 2, is_uncontended: true}, 3]
+            reached: 2
+            exchanges: []
+            endings: *43
+            logs: {}
+            state:
+              clock: {start: 1798744807.461669, length: 4.442927837371826}
+              changes: *32
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *18
+              delay_queues: []
+              has_unread_keys: false
+          number: 8
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 2
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*11, *15], swaps_workers: false}
+            fault: null
+            steps:
+            - *23
+            - {slot: B, statement: *7, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *37, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *67
+            - {slot: A, statement: *7, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *68
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Waited: 1}, {Answered: 4}, {Answered: 1}, {Ended: A}, {Ended: B}]
+            trace:
+            - *69
+            - [*70, 2]
+            - *71
+            - [*72, 1]
+            - [{id: *15, position: 1, pauses_before: 2, is_uncontended: true}, 4]
+            reached: 2
+            exchanges: []
+            endings: *57
+            logs: {}
+            state:
+              clock: {start: 1798744816.1617477, length: 4.762797832489014}
+              changes: *32
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *18
+              delay_queues: []
+              has_unread_keys: false
+          number: 10
+          replays: []
+          controls: []
+          has_late_job: false
           count: 1
     follow_ups:
     - - error
@@ -409,8 +525,9 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 18113354, occurrence: 0}, [&61 {file: advice.py, line: 72, function: missing_retry, is_package: false}, &60 {file: advice.py, line: 81, function: null, is_package: false}]], [{actor: A, label: 3556588673, occurrence: 0}, [&62 {file: advice.py, line: 73, function: missing_retry, is_package: false}, *60]]]
-          naming_table: [[18113354, *61], [3556588673, *62]]
+          traces: [[*13, [&74 {file: advice.py, line: 72, function: missing_retry, is_package: false}, &73 {file: advice.py, line: 81, function: null, is_package: false}]], [*14, [&75 {file: advice.py, line: 73, function: missing_retry, is_package: false}, *73]]]
+          naming_table: [[18113354, *74], [3556588673, *75]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

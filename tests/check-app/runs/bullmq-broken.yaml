@@ -1,863 +1,968 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [counters, events, jobs, lines, meta, orders, plans, seats, tags, users]
     indirect: [bump, one_seat]
     routines: [bump, one_seat]
     committing: [bump]
     compound: []
+    notifying: []
     triggered: [seats]
     deferred: {}
+    unique: {counters: ["1:id"], events: ["1:id"], jobs: ["1:id"], lines: ["1:id"], meta: ["1:name"], orders: ["1:id"], plans: ["1:id"], tags: ["1:name"], users: ["1:id"]}
     cascading: []
     neighbours: {}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [5, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [14, 0], missed: [0, 0], pending: [0, 61]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: &73 {order: [A, Worker, Worker, B], pauses: []}
+      - plan: &37 {order: [A, Worker, Worker, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &106
-        - &36 {slot: A, statement: &4 {Sql: [[UPDATE counters SET n = n + 1000 WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &37 {slot: A, statement: &5 {Redis: {name: EVALSHA, text: "evalsha 808626431266f2e834f\u2026 9 bull:bonuses:wait bull:bonuses:paused bull:bonuses:meta bull:bonuses:id bull:bonuses:comple\u2026", arguments: [!bytes "808626431266f2e834f108cac6b35ce556927132", [57], !bytes 'bull:bonuses:wait', !bytes 'bull:bonuses:paused', !bytes 'bull:bonuses:meta', !bytes 'bull:bonuses:id', !bytes 'bull:bonuses:completed', !bytes 'bull:bonuses:delayed'], keys: [[EVALSHA, !bytes 'bull:bonuses:wait']], script_hash: "808626431266f2e834f108cac6b35ce556927132", parts: ["808626431266f2e834f\u2026"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps:
+        - &38 {slot: A, statement: &4 {Sql: [[UPDATE counters SET n = n + 1000 WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &39 {slot: A, statement: &5 {Redis: {name: EVALSHA, text: "evalsha 808626431266f2e834f\u2026 9 bull:bonuses:wait bull:bonuses:paused bull:bonuses:meta bull:bonuses:id bull:bonuses:comple\u2026", arguments: [!bytes "808626431266f2e834f108cac6b35ce556927132", [57], !bytes 'bull:bonuses:wait', !bytes 'bull:bonuses:paused', !bytes 'bull:bonuses:meta', !bytes 'bull:bonuses:id', !bytes 'bull:bonuses:completed', !bytes 'bull:bonuses:delayed'], keys: [[EVALSHA, !bytes 'bull:bonuses:wait']], script_hash: "808626431266f2e834f108cac6b35ce556927132", parts: ["808626431266f2e834f\u2026"]}}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - &11 {slot: Worker1, statement: &1 {Redis: {name: EVALSHA, text: "evalsha 6c4c6de2bece2ad8765\u2026 11 bull:bonuses:wait bull:bonuses:active bull:bonuses:priori\u2026 bull:bonuses:events bull:bonuses:stalled", arguments: [!bytes "6c4c6de2bece2ad87657691d945d902df2198f5e", [49, 49], !bytes 'bull:bonuses:wait', !bytes 'bull:bonuses:active', !bytes 'bull:bonuses:prioritized', !bytes 'bull:bonuses:events', !bytes 'bull:bonuses:stalled', !bytes 'bull:bonuses:limiter'], keys: [[EVALSHA, !bytes 'bull:bonuses:wait']], script_hash: "6c4c6de2bece2ad87657691d945d902df2198f5e", parts: ["6c4c6de2bece2ad8765\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 1 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
         - &8 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &12 {slot: Worker1, statement: &6 {Sql: [[SELECT n FROM counters WHERE id = 1, []]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: &83 {Rows: {columns: [n], first: ["1000"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &13 {slot: Worker1, statement: &84 {Sql: [[UPDATE counters SET n = $1 WHERE id = 1, ["1050"]]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &7 {slot: Worker1, statement: &46 {Redis: {name: EVALSHA, text: "evalsha 11d69c87800ed307165\u2026 14 bull:bonuses:wait bull:bonuses:active bull:bonuses:priori\u2026 bull:bonuses:events bull:bonuses:stalled", arguments: [!bytes "11d69c87800ed307165e6eeba9c2e94d9fb95fcd", [49, 52], !bytes 'bull:bonuses:wait', !bytes 'bull:bonuses:active', !bytes 'bull:bonuses:prioritized', !bytes 'bull:bonuses:events', !bytes 'bull:bonuses:stalled', !bytes 'bull:bonuses:limiter'], keys: [[EVALSHA, !bytes 'bull:bonuses:wait']], script_hash: "11d69c87800ed307165e6eeba9c2e94d9fb95fcd", parts: ["11d69c87800ed307165\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &12 {slot: Worker1, statement: &6 {Sql: [[SELECT n FROM counters WHERE id = 1, []]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: &48 {Rows: {columns: [n], first: ["1000"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &13 {slot: Worker1, statement: &49 {Sql: [[UPDATE counters SET n = $1 WHERE id = 1, ["1050"]]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &7 {slot: Worker1, statement: &50 {Redis: {name: EVALSHA, text: "evalsha 11d69c87800ed307165\u2026 14 bull:bonuses:wait bull:bonuses:active bull:bonuses:priori\u2026 bull:bonuses:events bull:bonuses:stalled", arguments: [!bytes "11d69c87800ed307165e6eeba9c2e94d9fb95fcd", [49, 52], !bytes 'bull:bonuses:wait', !bytes 'bull:bonuses:active', !bytes 'bull:bonuses:prioritized', !bytes 'bull:bonuses:events', !bytes 'bull:bonuses:stalled', !bytes 'bull:bonuses:limiter'], keys: [[EVALSHA, !bytes 'bull:bonuses:wait']], script_hash: "11d69c87800ed307165e6eeba9c2e94d9fb95fcd", parts: ["11d69c87800ed307165\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &14 {slot: Worker1, statement: &3 {Redis: {name: BZPOPMIN, text: 'bzpopmin bull:bonuses:marker 5', arguments: [!bytes 'bull:bonuses:marker', [53]], keys: [[BZPOPMIN, !bytes 'bull:bonuses:marker']], script_hash: null, parts: []}}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &15 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 7}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &74 {slot: B, statement: *4, preamble: [], session: {Sql: 8}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &75 {slot: B, statement: *5, preamble: [], session: {Sql: 9}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &16 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &17 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 5}, stage: Delivered, reply: &47 {Rows: {columns: [n], first: ["2050"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &18 {slot: Worker1, statement: &48 {Sql: [[UPDATE counters SET n = $1 WHERE id = 1, ["2100"]]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &16 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 7}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        - &40 {slot: B, statement: *4, preamble: [], session: {Sql: 8}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &41 {slot: B, statement: *5, preamble: [], session: {Sql: 9}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+        - &17 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        - &18 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 5}, stage: Delivered, reply: &53 {Rows: {columns: [n], first: ["2050"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &19 {slot: Worker1, statement: &54 {Sql: [[UPDATE counters SET n = $1 WHERE id = 1, ["2100"]]]}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *7
-        - &19 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 6}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        - &20 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 6}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
         - *8
-        - &20 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 7}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        events: &107 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 3}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: B}, {Answered: 11}, {Answered: 8}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
-        trace: &108
-        - &38 [{id: &26 {actor: A, label: 1393069336, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &39 [&125 {id: &27 {actor: A, label: 4071066277, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &23 [&112 {id: &49 {actor: Worker, label: 1487150052, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 4]
-        - &24 [&115 {id: &50 {actor: Worker, label: 84547509, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 5]
-        - &25 [&116 {id: &51 {actor: Worker, label: 304999993, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 6]
-        - [&77 {id: &21 {actor: B, label: 1393069336, occurrence: 0}, position: 3, pauses_before: 0, is_uncontended: false}, 9]
-        - &117 [&78 {id: &22 {actor: B, label: 4071066277, occurrence: 0}, position: 3, pauses_before: 0, is_uncontended: false}, 10]
-        - &28 [&79 {id: &52 {actor: Worker, label: 1487150052, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 12]
-        - &29 [&80 {id: &53 {actor: Worker, label: 84547509, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 13]
-        - &30 [&81 {id: &54 {actor: Worker, label: 304999993, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 14]
+        - &21 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 7}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: Worker1, statement: &15 {Redis: {name: EVALSHA, text: "evalsha 9cafb5464f1264634c4\u2026 9 bull:bonuses:stalled bull:bonuses:wait bull:bonuses:active bull:bonuses:stalle\u2026 bull:bonuses:meta", arguments: [!bytes "9cafb5464f1264634c440ee2e365936bafa909b6", [57], !bytes 'bull:bonuses:stalled', !bytes 'bull:bonuses:wait', !bytes 'bull:bonuses:active', !bytes 'bull:bonuses:stalled-check', !bytes 'bull:bonuses:meta', !bytes 'bull:bonuses:paused'], keys: [[EVALSHA, !bytes 'bull:bonuses:stalled']], script_hash: "9cafb5464f1264634c440ee2e365936bafa909b6", parts: ["9cafb5464f1264634c4\u2026"]}}, preamble: [], session: {Sql: 3}, stage: Held, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+        events: &42 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 3}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: B}, {Answered: 11}, {Answered: 8}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
+        trace: &43
+        - &78 [{id: &27 {actor: A, label: 1393069336, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &79 [&131 {id: &28 {actor: A, label: 4071066277, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &24 [&114 {id: &59 {actor: Worker, label: 1487150052, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 4]
+        - &25 [&120 {id: &60 {actor: Worker, label: 84547509, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 5]
+        - &26 [&121 {id: &61 {actor: Worker, label: 304999993, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: false}, 6]
+        - [&122 {id: &22 {actor: B, label: 1393069336, occurrence: 0}, position: 3, pauses_before: 0, is_uncontended: false}, 9]
+        - &123 [{id: &23 {actor: B, label: 4071066277, occurrence: 0}, position: 3, pauses_before: 0, is_uncontended: false}, 10]
+        - &117 [&29 {id: &64 {actor: Worker, label: 1487150052, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 12]
+        - &118 [&30 {id: &65 {actor: Worker, label: 84547509, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 13]
+        - &119 [&31 {id: &66 {actor: Worker, label: 304999993, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: false}, 14]
         reached: 0
-        exchanges: &55 [&32 {slot: A, request: 'GET /top-up?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &31 {slot: B, request: 'GET /top-up?buyer=2', status: 200, location: null, is_dropped: false, body: []}]
-        endings: &33 {A: &9 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *9}
+        exchanges: &44 [&33 {slot: A, request: 'GET /top-up?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &32 {slot: B, request: 'GET /top-up?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &34 {A: &9 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *9}
         logs: {}
         state:
-          clock: {start: 1798582182.8252025, length: 2.633843183517456}
-          changes: &34 [&40 {table: &10 {name: counters, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.counters, is_view: false}, row: ["1", "0"], count: -1}, {table: *10, row: ["1", "2100"], count: 1}]
+          clock: {start: 1798746298.3258586, length: 3.4167990684509277}
+          changes: &35 [&145 {table: &10 {name: counters, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.counters, is_view: false}, row: ["1", "0"], count: -1}, {table: *10, row: ["1", "2100"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &35 [12607, 14524, 18425, 27342, 32937, 33239, 33971, 34079, 34365, 34545, 35005, 35155, 37537, 38933, 39309, 39621, 42513, 43171, 43531, 43779, 44617, 45401]
+          ports: &36 [18853, 21252, 22728, 29968, 33963, 34739, 35827, 36093, 37265, 38507, 38627, 39779, 40047, 41085, 41763, 42689, 42779, 43967, 44315, 44751, 45005, 46681]
           delay_queues: []
           has_unread_keys: false
-      - plan: &82 {order: [B, Worker, Worker, A], pauses: []}
+      - plan: &45 {order: [B, Worker, Worker, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &41 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &42 {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &46 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &47 {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *11
         - *8
         - *12
         - *13
         - *7
         - *14
-        - *15
-        - &85 {slot: A, statement: *4, preamble: [], session: {Sql: 8}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &86 {slot: A, statement: *5, preamble: [], session: {Sql: 9}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: Worker2, statement: *15, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: ""}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
         - *16
+        - &51 {slot: A, statement: *4, preamble: [], session: {Sql: 8}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &52 {slot: A, statement: *5, preamble: [], session: {Sql: 9}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
         - *17
         - *18
-        - *7
         - *19
-        - *8
+        - *7
         - *20
-        events: &89 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 3}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: A}, {Answered: 11}, {Answered: 8}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
+        - *8
+        - *21
+        events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 3}, {Answered: 8}, {Answered: 10}, {Answered: 11}, {Answered: 7}, {Ended: A}, {Answered: 12}, {Answered: 9}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 17}]
         trace:
-        - &43 [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &44 [&131 {id: *22, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - *23
+        - &57 [&138 {id: *22, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &58 [&139 {id: *23, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - *24
         - *25
-        - &93 [&132 {id: *26, position: 3, pauses_before: 0, is_uncontended: false}, 9]
-        - &94 [{id: *27, position: 3, pauses_before: 0, is_uncontended: false}, 10]
-        - *28
-        - *29
-        - *30
+        - *26
+        - [&62 {id: *27, position: 3, pauses_before: 0, is_uncontended: false}, 10]
+        - [&63 {id: *28, position: 3, pauses_before: 0, is_uncontended: false}, 11]
+        - [*29, 13]
+        - [*30, 14]
+        - [*31, 15]
         reached: 0
-        exchanges: &72 [*31, *32]
-        endings: *33
+        exchanges: &67 [*32, *33]
+        endings: *34
         logs: {}
         state:
-          clock: {start: 1798582185.4742265, length: 2.715991735458374}
-          changes: *34
+          clock: {start: 1798746301.8106902, length: 3.3521602153778076}
+          changes: *35
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: *35
+          ports: *36
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A, Worker, Worker], pauses: []}
+      - plan: *37
         fault: null
-        steps:
-        - *36
-        - *37
-        - *11
-        - *8
-        - *12
-        - *13
-        - *7
-        - *19
-        - *20
-        events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 3}]
-        trace:
+        steps: &110
         - *38
         - *39
-        - *23
-        - *24
-        - *25
-        reached: 0
-        exchanges: [*32]
-        endings: {A: *9}
-        logs: {}
-        state:
-          clock: {start: 1798582188.2146432, length: 1.10813570022583}
-          changes: &45 [*40, {table: *10, row: ["1", "1050"], count: 1}]
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *35
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B, Worker, Worker], pauses: []}
-        fault: null
-        steps:
-        - *41
-        - *42
-        - *11
-        - *8
-        - *12
-        - *13
-        - *7
-        - *19
-        - *20
-        events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 3}]
-        trace:
-        - *43
-        - *44
-        - *23
-        - *24
-        - *25
-        reached: 0
-        exchanges: [*31]
-        endings: {B: *9}
-        logs: {}
-        state:
-          clock: {start: 1798582189.3517296, length: 1.0840630531311035}
-          changes: *45
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *35
-          delay_queues: []
-          has_unread_keys: false
-      - plan: &98 {order: [A, B, Worker, Worker], pauses: []}
-        fault: null
-        steps: &109
-        - *36
-        - *37
-        - *11
-        - &99 {slot: B, statement: *4, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &100 {slot: B, statement: *5, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &56 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &57 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 7}, stage: Delivered, reply: &134 {Rows: {columns: [n], first: ["2000"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &58 {slot: Worker1, statement: &135 {Sql: [[UPDATE counters SET n = $1 WHERE id = 1, ["2050"]]]}, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &59 {slot: Worker1, statement: *46, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &60 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *47, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &61 {slot: Worker1, statement: *48, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *7
-        - &62 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 8}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &63 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &64 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 8}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - &65 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 9}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        events: &110 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 5}]
-        trace: &101
-        - *38
-        - *39
-        - [{id: *21, position: 1, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: *22, position: 1, pauses_before: 0, is_uncontended: false}, 4]
-        - &66 [&90 {id: *49, position: 2, pauses_before: 0, is_uncontended: false}, 6]
-        - &67 [&91 {id: *50, position: 2, pauses_before: 0, is_uncontended: false}, 7]
-        - &68 [&92 {id: *51, position: 2, pauses_before: 0, is_uncontended: false}, 8]
-        - &69 [&95 {id: *52, position: 2, pauses_before: 0, is_uncontended: false}, 9]
-        - &70 [&96 {id: *53, position: 2, pauses_before: 0, is_uncontended: false}, 10]
-        - &71 [&97 {id: *54, position: 2, pauses_before: 0, is_uncontended: false}, 11]
-        reached: 0
-        exchanges: *55
-        endings: *33
-        logs: {}
-        state:
-          clock: {start: 1798582190.455816, length: 1.5105834007263184}
-          changes: *34
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *35
-          delay_queues: []
-          has_unread_keys: false
-      - plan: &102 {order: [B, A, Worker, Worker], pauses: []}
-        fault: null
-        steps: &103
-        - *41
-        - *42
-        - *11
-        - {slot: A, statement: *4, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *5, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *56
-        - *57
-        - *58
-        - *59
-        - *60
-        - *61
-        - *7
-        - *62
-        - *63
-        - *64
-        - *65
-        events: &104 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 5}]
-        trace: &105
-        - *43
-        - *44
-        - [{id: *26, position: 1, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: *27, position: 1, pauses_before: 0, is_uncontended: false}, 4]
-        - *66
-        - *67
-        - *68
-        - *69
-        - *70
-        - *71
-        reached: 0
-        exchanges: *72
-        endings: *33
-        logs: {}
-        state:
-          clock: {start: 1798582192.0335367, length: 1.4380593299865723}
-          changes: *34
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *35
-          delay_queues: []
-          has_unread_keys: false
-      - plan: *73
-        fault: null
-        steps:
-        - *36
-        - *37
         - *11
         - *8
         - *12
         - *13
         - *7
         - *14
-        - *15
-        - {slot: Worker2, statement: &76 {Redis: {name: EVALSHA, text: "evalsha 9cafb5464f1264634c4\u2026 9 bull:bonuses:stalled bull:bonuses:wait bull:bonuses:active bull:bonuses:stalle\u2026 bull:bonuses:meta", arguments: [!bytes "9cafb5464f1264634c440ee2e365936bafa909b6", [57], !bytes 'bull:bonuses:stalled', !bytes 'bull:bonuses:wait', !bytes 'bull:bonuses:active', !bytes 'bull:bonuses:stalled-check', !bytes 'bull:bonuses:meta', !bytes 'bull:bonuses:paused'], keys: [[EVALSHA, !bytes 'bull:bonuses:stalled']], script_hash: "9cafb5464f1264634c440ee2e365936bafa909b6", parts: ["9cafb5464f1264634c4\u2026"]}}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: ""}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - *74
-        - *75
         - *16
+        - *40
+        - *41
         - *17
         - *18
-        - *7
         - *19
-        - {slot: Worker1, statement: *76, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: ""}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-        - *8
+        - *7
         - *20
-        events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 3}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 7}, {Ended: B}, {Answered: 12}, {Answered: 8}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 17}, {Answered: 18}]
-        trace:
-        - *38
-        - *39
-        - *23
-        - *24
-        - *25
-        - [*77, 10]
-        - [*78, 11]
-        - [*79, 13]
-        - [*80, 14]
-        - [*81, 15]
+        - *8
+        - *21
+        events: *42
+        trace: *43
         reached: 0
-        exchanges: *55
-        endings: *33
+        exchanges: *44
+        endings: *34
         logs: {}
         state:
-          clock: {start: 1798582193.4969923, length: 2.7783520221710205}
-          changes: *34
+          clock: {start: 1798746305.2463562, length: 3.2017085552215576}
+          changes: *35
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: *35
+          ports: *36
           delay_queues: []
           has_unread_keys: false
       order_varies: false
       entries:
       - Reference:
-          plan: *82
+          plan: *45
           fault: null
           steps:
-          - *41
-          - *42
-          - {slot: Worker2, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 1 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - &88 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: Worker2, statement: *6, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *83, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: Worker2, statement: *84, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &87 {slot: Worker2, statement: *46, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &133 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - &113 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 7}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - *85
-          - *86
-          - {slot: Worker2, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: Worker2, statement: *6, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *47, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: Worker2, statement: *48, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *87
-          - &136 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 6}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - *88
-          - &114 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 7}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          events: *89
+          - *46
+          - *47
+          - &68 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 1 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &56 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &69 {slot: Worker2, statement: *6, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *48, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &70 {slot: Worker2, statement: *49, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &55 {slot: Worker2, statement: *50, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &71 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &72 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 7}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *51
+          - *52
+          - &73 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &74 {slot: Worker2, statement: *6, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *53, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &75 {slot: Worker2, statement: *54, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *55
+          - &76 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 6}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *56
+          - &77 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 7}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 3}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: A}, {Answered: 11}, {Answered: 8}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
           trace:
-          - *43
-          - *44
-          - [*90, 4]
-          - [*91, 5]
-          - [*92, 6]
-          - *93
-          - *94
-          - [*95, 12]
-          - [*96, 13]
-          - [*97, 14]
-          reached: 0
-          exchanges: *72
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798582199.0096688, length: 2.8037967681884766}
-            changes: *34
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *35
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *98
-          fault: null
-          steps:
-          - *36
-          - *37
-          - {slot: Worker2, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - *99
-          - *100
-          - {slot: Worker1, statement: *1, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "\u2026 1 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
           - *57
           - *58
-          - {slot: Worker1, statement: *46, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *60
-          - *61
-          - {slot: Worker1, statement: *46, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *62
-          - {slot: Worker1, statement: *1, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - *64
-          - *65
-          events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 2}]
-          trace: *101
+          - &158 [&80 {id: *59, position: 2, pauses_before: 0, is_uncontended: false}, 4]
+          - &159 [&81 {id: *60, position: 2, pauses_before: 0, is_uncontended: false}, 5]
+          - [&82 {id: *61, position: 2, pauses_before: 0, is_uncontended: false}, 6]
+          - &115 [*62, 9]
+          - &116 [*63, 10]
+          - [&83 {id: *64, position: 2, pauses_before: 0, is_uncontended: false}, 12]
+          - [&84 {id: *65, position: 2, pauses_before: 0, is_uncontended: false}, 13]
+          - [&85 {id: *66, position: 2, pauses_before: 0, is_uncontended: false}, 14]
           reached: 0
-          exchanges: *55
-          endings: *33
+          exchanges: *67
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798582201.8300636, length: 1.4918980598449707}
-            changes: *34
+            clock: {start: 1798746312.288493, length: 3.3672895431518555}
+            changes: *35
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *35
+            ports: *36
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: *102
-          fault: null
-          steps: *103
-          events: *104
-          trace: *105
-          reached: 0
-          exchanges: *72
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798582203.3514376, length: 1.4046452045440674}
-            changes: *34
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *35
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *73
-          fault: null
-          steps: *106
-          events: *107
-          trace: *108
-          reached: 0
-          exchanges: *55
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798582204.8001707, length: 2.7125511169433594}
-            changes: *34
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *35
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *98
-          fault: null
-          steps: *109
-          events: *110
-          trace: *101
-          reached: 0
-          exchanges: *55
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798582207.5620968, length: 1.5560834407806396}
-            changes: *34
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *35
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *102
-          fault: null
-          steps: *103
-          events: *104
-          trace: *105
-          reached: 0
-          exchanges: *72
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798582209.1586866, length: 1.4843120574951172}
-            changes: *34
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *35
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *82
+          plan: {order: [A, Worker, Worker, B], pauses: [], swaps_workers: true}
           fault: null
           steps:
-          - *41
-          - *42
-          - *11
-          - &138 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *83, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &111 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - &139 {slot: Worker1, statement: *84, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *7
-          - *14
-          - *15
-          - *85
-          - *86
-          - *16
-          - {slot: Worker1, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *47, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: Worker1, statement: *48, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *7
-          - *19
-          - *111
-          - *20
-          events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Answered: 4}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: A}, {Answered: 11}, {Answered: 8}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
-          trace:
-          - *43
-          - *44
-          - &145 [*112, 3]
-          - *24
-          - *25
-          - *93
-          - *94
-          - *28
-          - *29
-          - *30
-          reached: 0
-          exchanges: *72
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798582210.673628, length: 2.7335057258605957}
-            changes: *34
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *35
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *73
-          fault: null
-          steps:
-          - *36
-          - *37
-          - *11
-          - *99
-          - *111
-          - &118 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *83, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &119 {slot: Worker1, statement: *84, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *7
-          - *113
-          - &120 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 8}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - *75
-          - *16
-          - &121 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *47, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &122 {slot: Worker1, statement: *48, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *7
-          - *114
-          - *111
-          - &124 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 8}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 4}, {Answered: 3}, {Answered: 10}, {Answered: 8}, {Ended: B}, {Answered: 11}, {Answered: 9}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
-          trace:
           - *38
           - *39
-          - &126 [*112, 5]
-          - &127 [*115, 6]
-          - &128 [*116, 7]
-          - [*77, 3]
-          - *117
-          - *28
-          - *29
-          - *30
+          - *68
+          - *56
+          - *69
+          - *70
+          - *55
+          - *71
+          - *72
+          - *40
+          - *41
+          - *73
+          - *74
+          - *75
+          - *55
+          - *76
+          - *56
+          - *77
+          events: *42
+          trace: *43
           reached: 0
-          exchanges: *55
-          endings: *33
+          exchanges: *44
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798582213.4541116, length: 2.648606777191162}
-            changes: *34
+            clock: {start: 1798746315.8004658, length: 3.2563631534576416}
+            changes: *35
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *35
+            ports: *36
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: *73
-          fault: null
-          steps: *106
-          events: *107
-          trace: *108
-          reached: 0
-          exchanges: *55
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798582216.1353135, length: 3.897160291671753}
-            changes: *34
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *35
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *73
+          plan: &86 {order: [A, B, Worker, Worker], pauses: [], swaps_workers: false}
           fault: null
           steps:
-          - *36
-          - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *5, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &129 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "\u2026 1 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *38
+          - *39
+          - {slot: Worker2, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &87 {slot: B, statement: *4, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &88 {slot: B, statement: *5, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - {slot: Worker1, statement: *1, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "\u2026 1 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &89 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 7}, stage: Delivered, reply: &142 {Rows: {columns: [n], first: ["2000"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &90 {slot: Worker1, statement: &143 {Sql: [[UPDATE counters SET n = $1 WHERE id = 1, ["2050"]]]}, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: Worker1, statement: *50, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &91 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *53, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &92 {slot: Worker1, statement: *54, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: Worker1, statement: *50, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &93 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 8}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: Worker1, statement: *1, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &94 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 8}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &95 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 9}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 2}]
+          trace: &96
+          - *78
+          - *79
+          - &111 [{id: *22, position: 1, pauses_before: 0, is_uncontended: false}, 3]
+          - &112 [{id: *23, position: 1, pauses_before: 0, is_uncontended: false}, 4]
+          - &100 [*80, 6]
+          - &101 [*81, 7]
+          - &102 [*82, 8]
+          - &103 [*83, 9]
+          - &104 [*84, 10]
+          - &105 [*85, 11]
+          reached: 0
+          exchanges: *44
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746319.1382587, length: 2.159381866455078}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *86
+          fault: null
+          steps:
+          - *38
+          - *39
+          - *11
+          - *87
+          - *88
+          - &97 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *89
+          - *90
+          - &98 {slot: Worker1, statement: *50, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *91
+          - *92
+          - *7
+          - *93
+          - &99 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *94
+          - *95
+          events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 5}]
+          trace: *96
+          reached: 0
+          exchanges: *44
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746321.3755147, length: 1.9876272678375244}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: &106 {order: [B, A, Worker, Worker], pauses: [], swaps_workers: false}
+          fault: null
+          steps: &107
+          - *46
+          - *47
+          - *11
+          - {slot: A, statement: *4, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *5, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - *97
+          - *89
+          - *90
+          - *98
+          - *91
+          - *92
+          - *7
+          - *93
+          - *99
+          - *94
+          - *95
+          events: &108 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 5}]
+          trace: &109
+          - *57
+          - *58
+          - [{id: *27, position: 1, pauses_before: 0, is_uncontended: false}, 3]
+          - [{id: *28, position: 1, pauses_before: 0, is_uncontended: false}, 4]
+          - *100
+          - *101
+          - *102
+          - *103
+          - *104
+          - *105
+          reached: 0
+          exchanges: *67
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746323.4371555, length: 2.0107290744781494}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *106
+          fault: null
+          steps: *107
+          events: *108
+          trace: *109
+          reached: 0
+          exchanges: *67
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746325.5252097, length: 2.123077392578125}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *37
+          fault: null
+          steps: *110
+          events: *42
+          trace: *43
+          reached: 0
+          exchanges: *44
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746327.7725263, length: 3.2302322387695312}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *86
+          fault: null
+          steps:
+          - *38
+          - *39
+          - *11
+          - *87
+          - *88
+          - *97
+          - {slot: Worker1, statement: *15, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: ""}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *89
+          - *90
+          - *98
+          - *91
+          - *92
+          - *7
+          - *93
+          - *99
+          - *94
+          - {slot: Worker2, statement: *15, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: ""}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *95
+          events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 7}, {Answered: 8}, {Answered: 6}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 5}, {Answered: 16}]
+          trace:
+          - *78
+          - *79
           - *111
+          - *112
+          - [*80, 7]
+          - [*81, 8]
+          - [*82, 9]
+          - [*83, 10]
+          - [*84, 11]
+          - [*85, 12]
+          reached: 0
+          exchanges: *44
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746331.1395032, length: 2.203427791595459}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *106
+          fault: null
+          steps: *107
+          events: *108
+          trace: *109
+          reached: 0
+          exchanges: *67
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746333.4494774, length: 2.233180522918701}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *45
+          fault: null
+          steps:
+          - *46
+          - *47
+          - *11
+          - &140 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *48, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &113 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0 0 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - &141 {slot: Worker1, statement: *49, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *7
+          - *14
+          - *16
+          - *51
+          - *52
+          - *17
+          - {slot: Worker1, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *53, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: Worker1, statement: *54, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *7
+          - *20
+          - *113
+          - *21
+          events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Answered: 4}, {Answered: 9}, {Answered: 10}, {Answered: 7}, {Ended: A}, {Answered: 11}, {Answered: 8}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
+          trace:
+          - *57
+          - *58
+          - &144 [*114, 3]
+          - *25
+          - *26
+          - *115
+          - *116
+          - *117
           - *118
           - *119
-          - &123 {slot: Worker1, statement: *46, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          reached: 0
+          exchanges: *67
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746335.8232954, length: 3.3053932189941406}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *37
+          fault: null
+          steps:
+          - *38
+          - *39
+          - *11
+          - *87
           - *113
-          - *120
-          - *75
-          - &130 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - *121
-          - *122
+          - &124 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *48, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &125 {slot: Worker1, statement: *49, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *7
+          - *72
+          - &126 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 8}, stage: Delivered, reply: {Value: 'bull:bonuses:marker 0 0'}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *41
+          - *17
+          - &127 {slot: Worker1, statement: *6, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *53, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &128 {slot: Worker1, statement: *54, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *7
+          - *77
+          - *113
+          - &130 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 8}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 4}, {Answered: 3}, {Answered: 10}, {Answered: 8}, {Ended: B}, {Answered: 11}, {Answered: 9}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
+          trace:
+          - *78
+          - *79
+          - &132 [*114, 5]
+          - &133 [*120, 6]
+          - &134 [*121, 7]
+          - [*122, 3]
           - *123
-          - *114
-          - *111
+          - *117
+          - *118
+          - *119
+          reached: 0
+          exchanges: *44
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746339.3139033, length: 3.167231798171997}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *37
+          fault: null
+          steps: *110
+          events: *42
+          trace: *43
+          reached: 0
+          exchanges: *44
+          endings: *34
+          logs: {}
+          state:
+            clock: {start: 1798746342.5207727, length: 4.476665258407593}
+            changes: *35
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *36
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *37
+          fault: null
+          steps:
+          - *38
+          - &135 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *5, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - &136 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "\u2026 1 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *113
           - *124
+          - *125
+          - &129 {slot: Worker1, statement: *50, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *72
+          - *126
+          - *41
+          - &137 {slot: Worker1, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+          - *127
+          - *128
+          - *129
+          - *77
+          - *113
+          - *130
           events: [{Answered: 0}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 4}, {Answered: 1}, {Answered: 10}, {Answered: 8}, {Ended: B}, {Answered: 11}, {Answered: 9}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
           trace:
-          - *38
-          - [*125, 2]
-          - *126
-          - *127
-          - *128
-          - [*77, 1]
+          - *78
+          - [*131, 2]
+          - *132
+          - *133
+          - *134
+          - [*122, 1]
+          - *123
           - *117
-          - *28
-          - *29
-          - *30
+          - *118
+          - *119
           reached: 0
-          exchanges: *55
-          endings: *33
+          exchanges: *44
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798582220.239334, length: 2.686183214187622}
-            changes: *34
+            clock: {start: 1798746347.0870066, length: 3.1988651752471924}
+            changes: *35
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *35
+            ports: *36
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: *82
+          plan: *45
           fault: null
           steps:
-          - *41
-          - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *5, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *129
-          - *111
-          - *118
-          - *119
-          - *123
+          - *38
+          - *135
+          - {slot: B, statement: *5, preamble: [], session: {Sql: 3}, stage: Delivered, reply: {Value: "1"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - *136
           - *113
-          - *120
-          - *86
-          - *130
-          - *121
-          - *122
-          - *123
-          - *114
-          - {slot: Worker2, statement: *76, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: ""}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          - *111
           - *124
-          - {slot: Worker1, statement: *76, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: ""}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 0}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 4}, {Answered: 1}, {Answered: 10}, {Answered: 8}, {Ended: A}, {Answered: 11}, {Answered: 9}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}, {Answered: 17}, {Answered: 19}]
-          trace:
-          - *43
-          - [*131, 2]
+          - *125
+          - *129
+          - *72
           - *126
+          - {slot: A, statement: *5, preamble: [], session: {Sql: 9}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+          - *137
           - *127
           - *128
-          - [*132, 1]
-          - *94
-          - *28
-          - *29
-          - *30
+          - *129
+          - *77
+          - *113
+          - *130
+          events: [{Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 4}, {Answered: 0}, {Answered: 10}, {Answered: 8}, {Ended: A}, {Answered: 11}, {Answered: 9}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 16}]
+          trace:
+          - [*138, 1]
+          - [*139, 2]
+          - *132
+          - *133
+          - *134
+          - [*62, 0]
+          - *116
+          - *117
+          - *118
+          - *119
           reached: 0
-          exchanges: *72
-          endings: *33
+          exchanges: *44
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798582222.9712887, length: 2.7959136962890625}
-            changes: *34
+            clock: {start: 1798746350.3432014, length: 3.3182547092437744}
+            changes: *35
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *35
+            ports: *36
             delay_queues: []
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &137 {order: [A, Worker, Worker, B], pauses: [*50]}
+            plan: &146 {order: [A, Worker, Worker, B], pauses: &164 [*60], swaps_workers: false}
             fault: null
             steps:
-            - *36
-            - *37
-            - *11
-            - *8
-            - *12
-            - *13
-            - *133
-            - &140 {slot: B, statement: *4, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &141 {slot: B, statement: *5, preamble: [], session: {Sql: 8}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &153 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            - &142 {slot: Worker2, statement: *6, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *134, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &143 {slot: Worker2, statement: *135, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &154 {slot: Worker2, statement: *46, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *133
-            - *8
-            - *136
-            - *7
-            - &144 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 10}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Paused: 5}, {Answered: 3}, {Answered: 7}, {Answered: 8}, {Answered: 6}, {Ended: B}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 5}, {Answered: 16}]
-            trace:
             - *38
             - *39
-            - *23
-            - &146 [&155 {id: *21, position: 3, pauses_before: 1, is_uncontended: false}, 7]
-            - &147 [&156 {id: *22, position: 3, pauses_before: 1, is_uncontended: false}, 8]
-            - &148 [&157 {id: *52, position: 2, pauses_before: 1, is_uncontended: false}, 10]
-            - &149 [{id: *50, position: 2, pauses_before: 1, is_uncontended: false}, 11]
-            - &150 [&158 {id: *51, position: 2, pauses_before: 1, is_uncontended: false}, 12]
-            - &151 [{id: *53, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - &152 [&159 {id: *54, position: 1, pauses_before: 1, is_uncontended: false}, 16]
+            - *11
+            - *140
+            - *113
+            - *141
+            - *71
+            - &147 {slot: B, statement: *4, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &148 {slot: B, statement: *5, preamble: [], session: {Sql: 8}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - &171 {slot: Worker2, statement: *1, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+            - &149 {slot: Worker2, statement: *6, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *142, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &150 {slot: Worker2, statement: *143, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: Worker2, statement: {Redis: {name: EVAL, text: "eval --[[   Move job fro\u2026 14 bull:bonuses:wait bull:bonuses:active bull:bonuses:priori\u2026 bull:bonuses:events bull:bonuses:stalled", arguments: [!bytes "--[[\n  Move job from active to a finished status (completed or failed)\n  A job can only be moved to completed if it was active.\n  The job must be locked before it can be moved to a finished status,\n  ", [49, 52], !bytes 'bull:bonuses:wait', !bytes 'bull:bonuses:active', !bytes 'bull:bonuses:prioritized', !bytes 'bull:bonuses:events', !bytes 'bull:bonuses:stalled', !bytes 'bull:bonuses:limiter'], keys: [[EVAL, !bytes 'bull:bonuses:wait']], script_hash: "11d69c87800ed307165e6eeba9c2e94d9fb95fcd", parts: ["545d75dede45427c"]}}, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *71
+            - *113
+            - *76
+            - *7
+            - &151 {slot: Worker1, statement: *3, preamble: [], session: {Sql: 10}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Paused: 5}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Answered: 6}, {Ended: B}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 5}, {Answered: 16}]
+            trace:
+            - *78
+            - *79
+            - *144
+            - &152 [&160 {id: *22, position: 3, pauses_before: 1, is_uncontended: false}, 7]
+            - &153 [&161 {id: *23, position: 3, pauses_before: 1, is_uncontended: false}, 8]
+            - &154 [&174 {id: *64, position: 2, pauses_before: 1, is_uncontended: false}, 10]
+            - &155 [{id: *60, position: 2, pauses_before: 1, is_uncontended: false}, 11]
+            - [{id: {actor: Worker, label: 3284216506, occurrence: 0}, position: 2, pauses_before: 1, is_uncontended: false}, 12]
+            - &156 [&162 {id: *65, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&163 {id: *61, position: 1, pauses_before: 1, is_uncontended: false}, 16]
             reached: 1
-            exchanges: *55
-            endings: *33
+            exchanges: *44
+            endings: *34
             logs: {}
             state:
-              clock: {start: 1798582196.4786763, length: 2.509244441986084}
-              changes: *45
+              clock: {start: 1798746308.830901, length: 3.3710145950317383}
+              changes: &157 [*145, {table: *10, row: ["1", "1050"], count: 1}]
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *35
+              ports: *36
               delay_queues: []
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *137
+          - plan: *146
             fault: null
             steps:
-            - *36
-            - *37
-            - *11
-            - *138
-            - *111
-            - *139
-            - *133
-            - *140
-            - *141
-            - {slot: Worker2, statement: *1, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            - *142
-            - *143
-            - {slot: Worker2, statement: *46, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *133
-            - *111
-            - {slot: Worker2, statement: *3, preamble: [], session: {Sql: 6}, stage: Delivered, reply: {Value: nil}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
-            - *7
-            - *144
-            events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Paused: 5}, {Answered: 4}, {Answered: 7}, {Answered: 8}, {Answered: 6}, {Ended: B}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 5}, {Answered: 16}]
-            trace:
             - *38
             - *39
-            - *145
-            - *146
+            - *11
+            - *8
+            - *12
+            - *13
+            - *71
             - *147
             - *148
+            - {slot: Worker2, statement: *1, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "\u2026 2 0 0"}, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
             - *149
             - *150
+            - {slot: Worker2, statement: *50, preamble: [], session: {Sql: 4}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *71
+            - *8
+            - *76
+            - *7
             - *151
+            events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Paused: 5}, {Answered: 3}, {Answered: 7}, {Answered: 8}, {Answered: 6}, {Ended: B}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 5}, {Answered: 16}]
+            trace:
+            - *78
+            - *79
+            - *24
             - *152
+            - *153
+            - *154
+            - *155
+            - [&176 {id: *61, position: 2, pauses_before: 1, is_uncontended: false}, 12]
+            - *156
+            - [&177 {id: *66, position: 1, pauses_before: 1, is_uncontended: false}, 16]
             reached: 1
-            exchanges: *55
-            endings: *33
+            exchanges: *44
+            endings: *34
             logs: {}
             state:
-              clock: {start: 1798582225.8117166, length: 6.541032791137695}
-              changes: *45
+              clock: {start: 1798746353.7798004, length: 7.176940441131592}
+              changes: *157
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *35
+              ports: *36
               delay_queues: []
               has_unread_keys: false
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *59, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, Worker, Worker, B], pauses: [*51]}
+            plan: {order: [A, Worker, Worker, B], pauses: &168 [*61], swaps_workers: false}
             fault: null
             steps:
-            - *36
-            - *37
-            - *11
-            - *8
-            - *12
-            - *13
-            - *7
-            - *133
-            - *140
-            - *141
-            - *153
-            - {slot: Worker2, statement: *6, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *47, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: Worker2, statement: *48, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *154
-            - *133
-            - *8
-            - *136
-            - *144
-            events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Paused: 6}, {Answered: 3}, {Answered: 8}, {Answered: 9}, {Answered: 7}, {Ended: B}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 6}]
-            trace:
             - *38
             - *39
-            - *23
-            - *24
-            - [*155, 8]
-            - [*156, 9]
-            - [*157, 11]
-            - [{id: *53, position: 2, pauses_before: 1, is_uncontended: false}, 12]
-            - [*158, 13]
-            - [*159, 6]
+            - *68
+            - *56
+            - *69
+            - *70
+            - *55
+            - *14
+            - *147
+            - *148
+            - *137
+            - {slot: Worker1, statement: *6, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *53, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: Worker1, statement: *54, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *129
+            - *14
+            - *56
+            - *20
+            - &165 {slot: Worker2, statement: *3, preamble: [], session: {Sql: 10}, stage: Sent, reply: Done, transaction: null, request: null, database: 0, is_poll: true, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Paused: 6}, {Answered: 3}, {Answered: 8}, {Answered: 9}, {Answered: 7}, {Ended: B}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 6}]
+            trace:
+            - *78
+            - *79
+            - *158
+            - *159
+            - [*160, 8]
+            - [*161, 9]
+            - [&166 {id: *64, position: 1, pauses_before: 1, is_uncontended: false}, 11]
+            - [*162, 12]
+            - [*163, 13]
+            - [&167 {id: *66, position: 2, pauses_before: 1, is_uncontended: false}, 6]
             reached: 1
-            exchanges: *55
-            endings: *33
+            exchanges: *44
+            endings: *34
             logs: {}
             state:
-              clock: {start: 1798582232.4200554, length: 2.4434711933135986}
-              changes: *34
+              clock: {start: 1798746364.4296062, length: 2.944096565246582}
+              changes: *35
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *35
+              ports: *36
               delay_queues: []
               has_unread_keys: false
           number: 2
           replays: []
           controls: []
           has_late_job: false
+          count: 6
+      - Schedule:
+          run:
+            plan: {order: [B, Worker, Worker, A], pauses: *164, swaps_workers: false}
+            fault: null
+            steps:
+            - *46
+            - *47
+            - *68
+            - *56
+            - *69
+            - *70
+            - *14
+            - &169 {slot: A, statement: *4, preamble: [], session: {Sql: 7}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &170 {slot: A, statement: *5, preamble: [], session: {Sql: 8}, stage: Delivered, reply: {Value: "2"}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, has_written: true, overlaps_job: false, follows_response: false}
+            - *137
+            - {slot: Worker1, statement: *6, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *142, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: Worker1, statement: *143, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *129
+            - *14
+            - *56
+            - *20
+            - *55
+            - *165
+            events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 4}, {Paused: 5}, {Answered: 3}, {Answered: 7}, {Answered: 8}, {Answered: 6}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 5}, {Answered: 16}]
+            trace:
+            - *57
+            - *58
+            - *158
+            - [&172 {id: *27, position: 3, pauses_before: 1, is_uncontended: false}, 7]
+            - [&173 {id: *28, position: 3, pauses_before: 1, is_uncontended: false}, 8]
+            - [*166, 10]
+            - [{id: *60, position: 1, pauses_before: 1, is_uncontended: false}, 11]
+            - [*163, 12]
+            - [&175 {id: *65, position: 2, pauses_before: 1, is_uncontended: false}, 5]
+            - [*167, 16]
+            reached: 1
+            exchanges: *67
+            endings: *34
+            logs: {}
+            state:
+              clock: {start: 1798746384.4262207, length: 2.881783962249756}
+              changes: *157
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *36
+              delay_queues: []
+              has_unread_keys: false
+          number: 8
+          replays: []
+          controls: []
+          has_late_job: false
           count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, Worker, Worker, A], pauses: *168, swaps_workers: false}
+            fault: null
+            steps:
+            - *46
+            - *47
+            - *11
+            - *140
+            - *113
+            - *141
+            - *7
+            - *71
+            - *169
+            - *170
+            - *171
+            - {slot: Worker2, statement: *6, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *53, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: Worker2, statement: *54, preamble: [], session: {Sql: 9}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: Worker2, statement: *50, preamble: [], session: {Sql: 5}, stage: Delivered, reply: {Value: "0"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *71
+            - *113
+            - *76
+            - *151
+            events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Answered: 5}, {Paused: 6}, {Answered: 4}, {Answered: 8}, {Answered: 9}, {Answered: 7}, {Ended: A}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Answered: 14}, {Answered: 15}, {Answered: 6}]
+            trace:
+            - *57
+            - *58
+            - *144
+            - *25
+            - [*172, 8]
+            - [*173, 9]
+            - [*174, 11]
+            - [*175, 12]
+            - [*176, 13]
+            - [*177, 6]
+            reached: 1
+            exchanges: *67
+            endings: *34
+            logs: {}
+            state:
+              clock: {start: 1798746387.3995783, length: 2.7014410495758057}
+              changes: *35
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *36
+              delay_queues: []
+              has_unread_keys: false
+          number: 9
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 6
     follow_ups:
     - - race
       - 1
       - window_end: UPDATE counters SET n = 1050 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[{actor: Worker, label: 84547509, occurrence: 0}, [&161 {file: node/payments.js, line: 33, function: 'Worker.payBonus [as processFn]', is_package: false}]], [{actor: Worker, label: 1487150052, occurrence: 0}, [&160 {file: node/payments.js, line: 32, function: 'Worker.payBonus [as processFn]', is_package: false}]]]
-          naming_table: [[1487150052, *160], [84547509, *161]]
+          traces: [[*59, [&178 {file: node/payments.js, line: 32, function: 'Worker.payBonus [as processFn]', is_package: false}]], [*65, [&179 {file: node/payments.js, line: 33, function: 'Worker.payBonus [as processFn]', is_package: false}]]]
+          naming_table: [[1487150052, *178], [84547509, *179]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

@@ -1,26 +1,41 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [accounts, counters, orders, releases, seats, totals, turns], indirect: [one_seat], routines: [one_seat], committing: [], triggered: [seats], deferred: {seats: [public."One seat"]}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, counters, orders, releases, seats, totals, turns]
+    indirect: [one_seat]
+    routines: [one_seat]
+    committing: []
+    compound: []
+    notifying: []
+    triggered: [seats]
+    deferred: {seats: [public."One seat"]}
+    unique: {accounts: ["1:id"], counters: ["1:id"], orders: ["1:id"], releases: ["1:id"], turns: ["1:name"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &14 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &13 {slot: A, statement: &1 {Sql: [['SELECT get_byte(data, length(data) - 1) % 48 FROM accounts WHERE id = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Rows: {columns: ["?column?"], first: ["0"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101f8a985550ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &15 {slot: B, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: &6 {Rows: {columns: ["?column?"], first: ["1"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101bbb598550ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &16 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &17 [&21 [&31 {id: &9 {actor: A, label: 2582934462, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&22 {id: &10 {actor: A, label: 2633688888, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&23 {id: &7 {actor: B, label: 2582934462, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], &24 [{id: &8 {actor: B, label: 2633688888, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        - &15 {slot: A, statement: &1 {Sql: [['SELECT get_byte(data, length(data) - 1) % 48 FROM accounts WHERE id = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Rows: {columns: ["?column?"], first: ["0"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101fc8b8459aecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &16 {slot: B, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: &6 {Rows: {columns: ["?column?"], first: ["1"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101317ebf59aecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &17 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
+        trace: &18 [[&24 {id: &9 {actor: A, label: 2582934462, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&25 {id: &10 {actor: A, label: 2633688888, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&26 {id: &7 {actor: B, label: 2582934462, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], &27 [{id: &8 {actor: B, label: 2633688888, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: []
         endings: &11 {A: &3 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *3}
         logs: {}
         state:
-          clock: {start: 1798581061.9534202, length: 0.5459935665130615}
+          clock: {start: 1798744917.510057, length: 1.7707674503326416}
           changes:
           - &12
             table: &4
@@ -31,364 +46,364 @@ Checked:
             row: ["1", free, "\\x00"]
             count: -1
           - table: *4
-            row: ["1", free, "\\x001101bbb598550ecdda41ffffffff04084932"]
+            row: ["1", free, "\\x001101317ebf59aecdda41ffffffff04084932"]
             count: 1
           calls: []
           violation: null
           keys: []
           expired_keys: []
+          ports: &13 [19166, 19575, 27539, 28279, 33881, 34777, 34983, 35181, 35593, 35753, 36395, 37783, 38359, 40123, 40767, 41759, 43511, 45141, 45471, 46589, 46603, 46697]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &19 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &14 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x0011019700a9550ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &18 {slot: A, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *6, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101fd13be550ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &19 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &20 [[&25 {id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&26 {id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&27 {id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 2], &28 [{id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        - &20 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x0011019296f259aecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &21 {slot: A, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *6, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101077d2f5aaecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &22 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
+        trace: &23 [&32 [&40 {id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&33 {id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&34 {id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 2], &35 [{id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: []
         endings: *11
         logs: {}
         state:
-          clock: {start: 1798581062.515855, length: 0.6154277324676514}
+          clock: {start: 1798744919.3064697, length: 1.8816969394683838}
           changes:
           - *12
           - table: *4
-            row: ["1", free, "\\x001101fd13be550ecdda41ffffffff04084932"]
+            row: ["1", free, "\\x001101077d2f5aaecdda41ffffffff04084932"]
             count: 1
           calls: []
           violation: null
           keys: []
           expired_keys: []
+          ports: *13
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *14
         fault: null
         steps:
-        - *13
-        - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101e928d4550ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: [{Answered: 0}, {Answered: 1}, {Ended: A}]
-        trace: [[{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: {A: *3}
-        logs: {}
-        state:
-          clock: {start: 1798581063.1475055, length: 0.31067848205566406}
-          changes:
-          - *12
-          - table: *4
-            row: ["1", free, "\\x001101e928d4550ecdda41ffffffff04084931"]
-            count: 1
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - *14
-        - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101c3bbe8550ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: [{Answered: 0}, {Answered: 1}, {Ended: B}]
-        trace: [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: {B: *3}
-        logs: {}
-        state:
-          clock: {start: 1798581063.4783604, length: 0.32413268089294434}
-          changes:
-          - *12
-          - table: *4
-            row: ["1", free, "\\x001101c3bbe8550ecdda41ffffffff04084931"]
-            count: 1
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps:
-        - *13
-        - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101da03fd550ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *15
-        - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x00110134650e560ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: *16
-        trace: *17
+        - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101766df658aecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *16
+        - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101babb3659aecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: *17
+        trace: *18
         reached: 0
         exchanges: []
         endings: *11
         logs: {}
         state:
-          clock: {start: 1798581063.8139188, length: 0.5889813899993896}
+          clock: {start: 1798744915.1843054, length: 2.2720184326171875}
           changes:
           - *12
           - table: *4
-            row: ["1", free, "\\x00110134650e560ecdda41ffffffff04084932"]
+            row: ["1", free, "\\x001101babb3659aecdda41ffffffff04084932"]
             count: 1
           calls: []
           violation: null
           keys: []
           expired_keys: []
+          ports: *13
           delay_queues: []
           has_unread_keys: false
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *19
           fault: null
           steps:
-          - *14
-          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101533c4c560ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *18
-          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x0011014df866560ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *19
-          trace: *20
+          - *20
+          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101c7100c5baecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *21
+          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x0011013d9c645baecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *22
+          trace: *23
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798581065.0627623, length: 0.7762353420257568}
+            clock: {start: 1798744923.433463, length: 2.7299094200134277}
             changes:
             - *12
             - table: *4
-              row: ["1", free, "\\x0011014df866560ecdda41ffffffff04084932"]
+              row: ["1", free, "\\x0011013d9c645baecdda41ffffffff04084932"]
               count: 1
             calls: []
             violation: null
             keys: []
             expired_keys: []
+            ports: *13
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *14
           fault: null
           steps:
-          - *13
-          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101b26480560ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *15
-          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101fdf5a7560ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *16
-          trace: *17
+          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x0011018603d55baecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *16
+          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x0011011827305caecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *17
+          trace: *18
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798581065.857244, length: 0.9486925601959229}
+            clock: {start: 1798744926.2917185, length: 2.8577041625976562}
             changes:
             - *12
             - table: *4
-              row: ["1", free, "\\x001101fdf5a7560ecdda41ffffffff04084932"]
+              row: ["1", free, "\\x0011011827305caecdda41ffffffff04084932"]
               count: 1
             calls: []
             violation: null
             keys: []
             expired_keys: []
+            ports: *13
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *19
           fault: null
           steps:
-          - *14
-          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x0011010002c2560ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *18
-          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101f44ed2560ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *19
-          trace: *20
+          - *20
+          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101e9d1745caecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *21
+          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101016db65caecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *22
+          trace: *23
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798581066.846819, length: 0.6043498516082764}
+            clock: {start: 1798744929.214609, length: 2.2401070594787598}
             changes:
             - *12
             - table: *4
-              row: ["1", free, "\\x001101f44ed2560ecdda41ffffffff04084932"]
+              row: ["1", free, "\\x001101016db65caecdda41ffffffff04084932"]
               count: 1
             calls: []
             violation: null
             keys: []
             expired_keys: []
+            ports: *13
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *14
           fault: null
           steps:
-          - *13
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *6, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101b684e9560ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x00110139effb560ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 0}, {Answered: 2}, {Ended: A}, {Answered: 1}, {Answered: 3}, {Ended: B}]
-          trace: [*21, [*22, 2], [*23, 1], *24]
+          - &28 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *6, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &29 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101fc8e0d5daecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x00110109de365daecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: &30 [{Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 0}, {Answered: 3}, {Ended: B}]
+          trace: &31 [&36 [*24, 1], [*25, 2], [*26, 0], *27]
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798581067.460363, length: 0.6843023300170898}
+            clock: {start: 1798744931.514087, length: 1.9245691299438477}
             changes:
             - *12
             - table: *4
-              row: ["1", free, "\\x00110139effb560ecdda41ffffffff04084932"]
+              row: ["1", free, "\\x00110109de365daecdda41ffffffff04084932"]
               count: 1
             calls: []
             violation: null
             keys: []
             expired_keys: []
+            ports: *13
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *14
           fault: null
           steps:
-          - *13
-          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101558a1a570ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *15
-          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101cf4a76570ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *16
-          trace: *17
+          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x0011016422995daecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *16
+          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x00110166853a5eaecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *17
+          trace: *18
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798581068.1785057, length: 1.825016975402832}
+            clock: {start: 1798744933.5008483, length: 4.1472344398498535}
             changes:
             - *12
             - table: *4
-              row: ["1", free, "\\x001101cf4a76570ecdda41ffffffff04084932"]
+              row: ["1", free, "\\x00110166853a5eaecdda41ffffffff04084932"]
               count: 1
             calls: []
             violation: null
             keys: []
             expired_keys: []
+            ports: *13
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *14
           fault: null
           steps:
-          - *13
-          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x0011019a078b570ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *15
-          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x00110185d196570ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *16
-          trace: *17
+          - *28
+          - *29
+          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101a242a55eaecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101be12ce5eaecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *30
+          trace: *31
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798581070.0168788, length: 0.5250566005706787}
+            clock: {start: 1798744937.7141793, length: 2.184077024459839}
             changes:
             - *12
             - table: *4
-              row: ["1", free, "\\x00110185d196570ecdda41ffffffff04084932"]
+              row: ["1", free, "\\x001101be12ce5eaecdda41ffffffff04084932"]
               count: 1
             calls: []
             violation: null
             keys: []
             expired_keys: []
+            ports: *13
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *19
           fault: null
           steps:
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *6, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &29 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x00110189d4b6570ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101de8fbd570ecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 0}, {Answered: 3}, {Ended: A}]
-          trace: [[*25, 1], [*26, 2], [*27, 0], *28]
+          - *20
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *6, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x00110134a0285faecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x0011011a88495faecdda41ffffffff04084932' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 0}, {Answered: 2}, {Ended: B}, {Answered: 1}, {Answered: 3}, {Ended: A}]
+          trace: [*32, [*33, 2], [*34, 1], *35]
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798581070.5716834, length: 0.47769856452941895}
+            clock: {start: 1798744939.9628272, length: 1.9716992378234863}
             changes:
             - *12
             - table: *4
-              row: ["1", free, "\\x001101de8fbd570ecdda41ffffffff04084932"]
+              row: ["1", free, "\\x0011011a88495faecdda41ffffffff04084932"]
               count: 1
             calls: []
             violation: null
             keys: []
             expired_keys: []
+            ports: *13
             delay_queues: []
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &30 {order: [A, B], pauses: [*10]}
+            plan: &37 {order: [A, B], pauses: [*10], swaps_workers: false}
             fault: null
             steps:
-            - *13
+            - *20
             - *29
-            - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101f88b2a560ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101492d36560ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Paused: 2}, {Answered: 1}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: [*21, [&32 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 1], &33 [{id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3], &34 [{id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
+            - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101a180995aaecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101b401c55aaecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: &38 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace: &39 [*36, [{id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 0], [{id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
             reached: 1
             exchanges: []
             endings: *11
             logs: {}
             state:
-              clock: {start: 1798581064.4848363, length: 0.5656719207763672}
+              clock: {start: 1798744921.6262038, length: 1.785452127456665}
               changes:
               - *12
               - table: *4
-                row: ["1", free, "\\x001101f88b2a560ecdda41ffffffff04084931"]
+                row: ["1", free, "\\x001101a180995aaecdda41ffffffff04084931"]
                 count: 1
               calls: []
               violation: null
               keys: []
               expired_keys: []
+              ports: *13
               delay_queues: []
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *30
+          - plan: *37
             fault: null
             steps:
-            - *14
-            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x0011018691d3570ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101514edf570ecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: [[*31, 1], [*32, 0], *33, *34]
+            - *20
+            - *29
+            - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x001101be6ab65faecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x001101cadce75faecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: *38
+            trace: *39
             reached: 1
             exchanges: []
             endings: *11
             logs: {}
             state:
-              clock: {start: 1798581071.066858, length: 0.5402741432189941}
+              clock: {start: 1798744942.0247333, length: 2.472959280014038}
               changes:
               - *12
               - table: *4
-                row: ["1", free, "\\x0011018691d3570ecdda41ffffffff04084931"]
+                row: ["1", free, "\\x001101be6ab65faecdda41ffffffff04084931"]
                 count: 1
               calls: []
               violation: null
               keys: []
               expired_keys: []
+              ports: *13
               delay_queues: []
               has_unread_keys: false
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[race, 1, {window_end: UPDATE accounts SET data = '\x001101f8a985550ecdda41ffffffff04084931' WHERE id = 1, sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
+      - {Window: [[race, 1], {opener: *9, unaffected: []}]}
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*8], swaps_workers: false}
+            fault: null
+            steps:
+            - *15
+            - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE accounts SET data = '\x00110112be5360aecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE accounts SET data = '\x0011010a687a60aecdda41ffffffff04084931' WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Ended: B}]
+            trace: [[*40, 1], [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 0], [{id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *8, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
+            reached: 1
+            exchanges: []
+            endings: *11
+            logs: {}
+            state:
+              clock: {start: 1798744944.6055095, length: 1.902608871459961}
+              changes:
+              - *12
+              - table: *4
+                row: ["1", free, "\\x00110112be5360aecdda41ffffffff04084931"]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *13
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: [[race, 1, {window_end: UPDATE accounts SET data = '\x001101fc8b8459aecdda41ffffffff04084931' WHERE id = 1, sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
   unchecked: []
+  independent: []
   aborted: null

@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [accounts, counters, orders, releases, seats, totals, turns]
     indirect: [one_seat]
@@ -9,52 +9,56 @@ Checked:
     notifying: []
     triggered: [seats]
     deferred: {seats: [public."One seat"]}
+    unique: {accounts: ["1:id"], counters: ["1:id"], orders: ["1:id"], releases: ["1:id"], turns: ["1:name"]}
     cascading: []
     neighbours: {}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[lost_update, lost_update], false]
-    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [[lost_update, lost_update], false]
+    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [1, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &16 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &22
-        - &16 {slot: A, statement: &1 {Sql: [[SELECT n FROM counters WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Rows: {columns: [n], first: ["0"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &17 {slot: A, statement: &6 {Sql: [[UPDATE counters SET n = 0 + 1 WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &17
+        - &50 {slot: A, statement: &1 {Sql: [[SELECT n FROM counters WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Rows: {columns: [n], first: ["0"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &51 {slot: A, statement: &6 {Sql: [[UPDATE counters SET n = 0 + 1 WHERE id = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: &7 {Rows: {columns: [n], first: ["1"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: &8 {Sql: [[UPDATE counters SET n = 1 + 1 WHERE id = 1, []]]}, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &23 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &24 [&56 [&28 {id: &11 {actor: A, label: 1487150052, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], &57 [{id: &12 {actor: A, label: 21159193, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &9 {actor: B, label: 1487150052, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: &10 {actor: B, label: 21159193, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        events: &18 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
+        trace: &19 [&53 [&25 {id: &11 {actor: A, label: 1487150052, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], &54 [{id: &12 {actor: A, label: 21159193, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &9 {actor: B, label: 1487150052, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: &10 {actor: B, label: 21159193, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: []
         endings: &13 {A: &3 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *3}
         logs: {}
         state:
-          clock: {start: 1798583407.6638803, length: 2.203845739364624}
-          changes: &14 [&18 {table: &4 {name: counters, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.counters, is_view: false}, row: ["1", "0"], count: -1}, {table: *4, row: ["1", "2"], count: 1}]
+          clock: {start: 1798744968.179544, length: 1.6604604721069336}
+          changes: &14 [&26 {table: &4 {name: counters, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.counters, is_view: false}, row: ["1", "0"], count: -1}, {table: *4, row: ["1", "2"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &15 [12958, 18703, 18950, 27720, 33455, 34753, 35115, 35621, 35647, 39429, 40911, 41127, 41133, 41553, 41927, 42203, 42465, 42503, 43241, 43415, 43973, 44843]
+          ports: &15 [12627, 15626, 17708, 29271, 33135, 33207, 35181, 36345, 36493, 36835, 37369, 38145, 38581, 39379, 39945, 40021, 41095, 41699, 42815, 43893, 45989, 46215]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &20 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &25
-        - &19 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &20 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &21
+        - &24 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *1, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *7, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *8, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &26 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &27 [[{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&70 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 2], [&71 {id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        events: &22 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
+        trace: &23 [[{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&67 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 2], [&68 {id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: []
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798583409.918186, length: 2.0199837684631348}
+          clock: {start: 1798744969.8635995, length: 1.2905700206756592}
           changes: *14
           calls: []
           violation: null
@@ -63,59 +67,17 @@ Checked:
           ports: *15
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *16
         fault: null
-        steps: &73
-        - *16
-        - *17
-        events: &74 [{Answered: 0}, {Answered: 1}, {Ended: A}]
-        trace: &75 [[{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: &47 {A: *3}
-        logs: {}
-        state:
-          clock: {start: 1798583411.960222, length: 1.2378993034362793}
-          changes: &21 [*18, &62 {table: *4, row: ["1", "1"], count: 1}]
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *15
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - *19
-        - *20
-        events: [{Answered: 0}, {Answered: 1}, {Ended: B}]
-        trace: [[{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: &49 {B: *3}
-        logs: {}
-        state:
-          clock: {start: 1798583413.2334766, length: 0.8831582069396973}
-          changes: *21
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *15
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *22
-        events: *23
-        trace: *24
+        steps: *17
+        events: *18
+        trace: *19
         reached: 0
         exchanges: []
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798583414.150719, length: 1.9292128086090088}
+          clock: {start: 1798744965.562702, length: 2.5498623847961426}
           changes: *14
           calls: []
           violation: null
@@ -127,17 +89,17 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *20
           fault: null
-          steps: *25
-          events: *26
-          trace: *27
+          steps: *21
+          events: *22
+          trace: *23
           reached: 0
           exchanges: []
           endings: *13
           logs: {}
           state:
-            clock: {start: 1798583418.2001011, length: 1.8777990341186523}
+            clock: {start: 1798744973.793154, length: 1.8903942108154297}
             changes: *14
             calls: []
             violation: null
@@ -147,37 +109,17 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *16
           fault: null
-          steps: *22
-          events: *23
-          trace: *24
+          steps: *17
+          events: *18
+          trace: *19
           reached: 0
           exchanges: []
           endings: *13
           logs: {}
           state:
-            clock: {start: 1798583420.1077304, length: 1.4840474128723145}
-            changes: *14
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *15
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps: *25
-          events: *26
-          trace: *27
-          reached: 0
-          exchanges: []
-          endings: *13
-          logs: {}
-          state:
-            clock: {start: 1798583421.6154494, length: 1.7326633930206299}
+            clock: {start: 1798744975.713202, length: 2.1796534061431885}
             changes: *14
             calls: []
             violation: null
@@ -188,22 +130,22 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &29 {order: [A, B], pauses: [*12]}
+            plan: &27 {order: [A, B], pauses: [*12], swaps_workers: false}
             fault: null
-            steps: &30
-            - *19
-            - &64 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &65 {slot: A, statement: *6, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            steps: &28
+            - *24
+            - &61 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &62 {slot: A, statement: *6, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *6, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &31 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: &32 [[*28, 1], [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 0], [{id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3], &86 [{id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
+            events: &29 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace: &30 [[*25, 1], [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 0], [{id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3], &74 [{id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
             reached: 1
             exchanges: []
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798583416.5757635, length: 1.5886740684509277}
-              changes: *21
+              clock: {start: 1798744971.5486014, length: 2.207254409790039}
+              changes: &31 [*26, &59 {table: *4, row: ["1", "1"], count: 1}]
               calls: []
               violation: null
               keys: []
@@ -213,37 +155,18 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *29
+          - plan: *27
             fault: null
-            steps: *30
-            events: *31
-            trace: *32
+            steps: *28
+            events: *29
+            trace: *30
             reached: 1
             exchanges: []
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798583423.411102, length: 1.417816400527954}
-              changes: *21
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *15
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *29
-            fault: null
-            steps: *30
-            events: *31
-            trace: *32
-            reached: 1
-            exchanges: []
-            endings: *13
-            logs: {}
-            state:
-              clock: {start: 1798583424.8723924, length: 1.0143680572509766}
-              changes: *21
+              clock: {start: 1798744977.9472828, length: 1.6810834407806396}
+              changes: *31
               calls: []
               violation: null
               keys: []
@@ -254,39 +177,41 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *11, unaffected: []}]}
     follow_ups: [[race, 1, {window_end: UPDATE counters SET n = 0 + 1 WHERE id = 1, sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
-  - cast: [[increments, increments], false]
-    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [2, 3]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [[increments, increments], false]
+    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [5, 3]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: *16
         fault: null
-        steps: &51
-        - &33 {slot: A, statement: &34 {Sql: [[UPDATE counters SET n = n + 1 WHERE id = 2, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *33
-        - *33
-        - *33
-        - &35 {slot: B, statement: *34, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *35
-        - *35
-        - *35
-        events: &52 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
-        trace: &53
-        - [&54 {id: &42 {actor: A, label: 1393069336, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [{id: &43 {actor: A, label: 1393069336, occurrence: 1}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [{id: &44 {actor: A, label: 1393069336, occurrence: 2}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [{id: &45 {actor: A, label: 1393069336, occurrence: 3}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&58 {id: &38 {actor: B, label: 1393069336, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [&59 {id: &39 {actor: B, label: 1393069336, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
-        - [&60 {id: &40 {actor: B, label: 1393069336, occurrence: 2}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
-        - [&61 {id: &41 {actor: B, label: 1393069336, occurrence: 3}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        steps: &46
+        - &32 {slot: A, statement: &33 {Sql: [[UPDATE counters SET n = n + 1 WHERE id = 2, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *32
+        - *32
+        - *32
+        - &34 {slot: B, statement: *33, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *34
+        - *34
+        - *34
+        events: &47 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
+        trace: &48
+        - &49 [{id: &41 {actor: A, label: 1393069336, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [{id: &42 {actor: A, label: 1393069336, occurrence: 1}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [{id: &43 {actor: A, label: 1393069336, occurrence: 2}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: &44 {actor: A, label: 1393069336, occurrence: 3}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&55 {id: &37 {actor: B, label: 1393069336, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [&56 {id: &38 {actor: B, label: 1393069336, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [&57 {id: &39 {actor: B, label: 1393069336, occurrence: 2}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [&58 {id: &40 {actor: B, label: 1393069336, occurrence: 3}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
         exchanges: []
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798583427.3832018, length: 0.9555904865264893}
-          changes: &46 [&48 {table: *4, row: ["2", "0"], count: -1}, {table: *4, row: ["2", "8"], count: 1}]
+          clock: {start: 1798744980.417634, length: 0.9106595516204834}
+          changes: &45 [&60 {table: *4, row: ["2", "0"], count: -1}, {table: *4, row: ["2", "8"], count: 1}]
           calls: []
           violation: null
           keys: []
@@ -294,34 +219,34 @@ Checked:
           ports: *15
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: *20
         fault: null
         steps:
-        - &36 {slot: B, statement: *34, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: B, statement: *33, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *35
+        - *35
+        - *35
+        - &36 {slot: A, statement: *33, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *36
         - *36
         - *36
-        - &37 {slot: A, statement: *34, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *37
-        - *37
-        - *37
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace:
-        - &66 [{id: *38, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &67 [{id: *39, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &68 [{id: *40, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &69 [{id: *41, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: *42, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *43, position: 1, pauses_before: 0, is_uncontended: true}, 5]
-        - [{id: *44, position: 1, pauses_before: 0, is_uncontended: true}, 6]
-        - [{id: *45, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - &63 [{id: *37, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &64 [{id: *38, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &65 [{id: *39, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &66 [{id: *40, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *41, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *42, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [{id: *43, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [{id: *44, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
         exchanges: []
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798583428.35517, length: 0.8444170951843262}
-          changes: *46
+          clock: {start: 1798744981.3836133, length: 1.3644297122955322}
+          changes: *45
           calls: []
           violation: null
           keys: []
@@ -329,64 +254,18 @@ Checked:
           ports: *15
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *16
         fault: null
-        steps:
-        - *33
-        - *33
-        - *33
-        - *33
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: [[{id: *42, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *43, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *44, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *45, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
-        reached: 0
-        exchanges: []
-        endings: *47
-        logs: {}
-        state:
-          clock: {start: 1798583429.2459426, length: 0.4680643081665039}
-          changes: &50 [*48, &63 {table: *4, row: ["2", "4"], count: 1}]
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *15
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &76
-        - *36
-        - *36
-        - *36
-        - *36
-        events: &77 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &78 [[{id: *38, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *39, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *40, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *41, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
-        reached: 0
-        exchanges: []
-        endings: *49
-        logs: {}
-        state:
-          clock: {start: 1798583429.7588491, length: 0.6457266807556152}
-          changes: *50
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *15
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *51
-        events: *52
-        trace: *53
+        steps: *46
+        events: *47
+        trace: *48
         reached: 0
         exchanges: []
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798583430.4626982, length: 1.278292179107666}
-          changes: *46
+          clock: {start: 1798744979.6834362, length: 0.7052454948425293}
+          changes: *45
           calls: []
           violation: null
           keys: []
@@ -398,34 +277,34 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*43]}
+            plan: {order: [A, B], pauses: [*42], swaps_workers: false}
             fault: null
             steps:
-            - *36
-            - *37
-            - *37
-            - *36
-            - *36
-            - *36
-            - *37
-            - *37
-            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            - *32
+            - *32
+            - *34
+            - *34
+            - *34
+            - *34
+            - *32
+            - *32
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
             trace:
-            - [*54, 1]
-            - [&82 {id: *38, position: 1, pauses_before: 1, is_uncontended: false}, 0]
-            - &83 [{id: *39, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &84 [{id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - &85 [{id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *43, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - [{id: *44, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [{id: *45, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - *49
+            - [&70 {id: *37, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &71 [{id: *38, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &72 [{id: *39, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &73 [{id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *42, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *43, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [{id: *44, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
             exchanges: []
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798583432.0516346, length: 0.7401957511901855}
-              changes: *46
+              clock: {start: 1798744983.1268451, length: 0.5853989124298096}
+              changes: *45
               calls: []
               violation: null
               keys: []
@@ -439,126 +318,70 @@ Checked:
           has_late_job: false
           count: 1
     follow_ups: []
-  - cast: [[lost_update, increments], false]
-    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [3, 3]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [[lost_update, increments], false]
+    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [3, 3]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: &79
-        - *16
-        - *17
-        - &55 {slot: B, statement: *34, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *55
-        - *55
-        - *55
-        events: &80 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &81
-        - *56
-        - *57
-        - [*58, 2]
-        - [*59, 3]
-        - [*60, 4]
-        - [*61, 5]
-        reached: 0
-        exchanges: []
-        endings: *13
-        logs: {}
-        state:
-          clock: {start: 1798583434.2783551, length: 1.428746223449707}
-          changes: &72
-          - *18
-          - *62
-          - *48
-          - *63
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *15
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: *16
         fault: null
         steps:
-        - *36
-        - *36
-        - *36
-        - *36
-        - *64
-        - *65
+        - *50
+        - *51
+        - &52 {slot: B, statement: *33, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *52
+        - *52
+        - *52
+        events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace:
+        - *53
+        - *54
+        - [*55, 2]
+        - [*56, 3]
+        - [*57, 4]
+        - [*58, 5]
+        reached: 0
+        exchanges: []
+        endings: *13
+        logs: {}
+        state:
+          clock: {start: 1798744983.7476914, length: 0.9044234752655029}
+          changes: &69
+          - *26
+          - *59
+          - *60
+          - {table: *4, row: ["2", "4"], count: 1}
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *15
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *20
+        fault: null
+        steps:
+        - *35
+        - *35
+        - *35
+        - *35
+        - *61
+        - *62
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace:
+        - *63
+        - *64
+        - *65
         - *66
-        - *67
-        - *68
-        - *69
-        - [*70, 4]
-        - [*71, 5]
+        - [*67, 4]
+        - [*68, 5]
         reached: 0
         exchanges: []
         endings: *13
         logs: {}
         state:
-          clock: {start: 1798583435.750522, length: 1.1317625045776367}
-          changes: *72
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *15
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A], pauses: []}
-        fault: null
-        steps: *73
-        events: *74
-        trace: *75
-        reached: 0
-        exchanges: []
-        endings: *47
-        logs: {}
-        state:
-          clock: {start: 1798583436.9342484, length: 1.0217924118041992}
-          changes: *21
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *15
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: *76
-        events: *77
-        trace: *78
-        reached: 0
-        exchanges: []
-        endings: *49
-        logs: {}
-        state:
-          clock: {start: 1798583437.9947667, length: 0.6479344367980957}
-          changes: *50
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *15
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *79
-        events: *80
-        trace: *81
-        reached: 0
-        exchanges: []
-        endings: *13
-        logs: {}
-        state:
-          clock: {start: 1798583438.6621075, length: 1.351579189300537}
-          changes: *72
+          clock: {start: 1798744984.6737, length: 1.1426973342895508}
+          changes: *69
           calls: []
           violation: null
           keys: []
@@ -570,30 +393,30 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: *29
+            plan: *27
             fault: null
             steps:
-            - *16
-            - *35
-            - *65
-            - *35
-            - *35
-            - *35
+            - *50
+            - *34
+            - *62
+            - *34
+            - *34
+            - *34
             events: [{Answered: 0}, {Paused: 2}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 2}, {Ended: A}]
             trace:
-            - *56
-            - [*82, 1]
-            - *83
-            - *84
-            - *85
-            - *86
+            - *53
+            - [*70, 1]
+            - *71
+            - *72
+            - *73
+            - *74
             reached: 1
             exchanges: []
             endings: *13
             logs: {}
             state:
-              clock: {start: 1798583440.107606, length: 0.8997533321380615}
-              changes: *72
+              clock: {start: 1798744985.8576267, length: 0.7584593296051025}
+              changes: *69
               calls: []
               violation: null
               keys: []
@@ -608,4 +431,5 @@ Checked:
           count: 1
     follow_ups: []
   unchecked: []
+  independent: []
   aborted: null

@@ -1,125 +1,130 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [shop_audit, shop_customer, shop_invoice, shop_job, shop_member, shop_order, shop_payment, shop_product]
     indirect: []
     routines: []
     committing: []
     compound: []
+    notifying: []
     triggered: []
     deferred: {}
+    unique: {shop_audit: ["1:id"], shop_customer: ["1:id"], shop_invoice: ["1:id"], shop_job: ["1:id"], shop_member: ["1:id", "2:email"], shop_order: ["1:id"], shop_payment: ["1:id"], shop_product: ["1:id"]}
     cascading: []
     neighbours: {shop_order: [shop_product], shop_product: [shop_order]}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [12, 0], missed: [0, 0], pending: [0, 22]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [12, 0], missed: [0, 0], pending: [0, 22]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &21 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &21 {slot: A, statement: &3 {Sql: [['SELECT "shop_product"."id", "shop_product"."stock", "shop_product"."views", "shop_product"."updated" FROM "shop_product" WHERE "shop_product"."id" = 1 LIMIT 21', []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &1 {Rows: {columns: [id, stock, views, updated], first: ["1", "1", "0", "'2026-12-29 22:31:09.895217+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &22 {slot: A, statement: &4 {Sql: [['SELECT "shop_product"."id", "shop_product"."stock", "shop_product"."views", "shop_product"."updated" FROM "shop_product" WHERE "shop_product"."id" = 1 LIMIT 21 FOR UPDATE', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:21.309844+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''c7cabacc77264d9ba61c3e4ae8d2cbdf''::uuid, ''2026-12-29 22:31:21.331131+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &22 {slot: A, statement: &3 {Sql: [['SELECT "shop_product"."id", "shop_product"."stock", "shop_product"."views", "shop_product"."updated" FROM "shop_product" WHERE "shop_product"."id" = 1 LIMIT 21', []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &1 {Rows: {columns: [id, stock, views, updated], first: ["1", "1", "0", "'2026-12-31 19:08:00.285216+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &23 {slot: A, statement: &4 {Sql: [['SELECT "shop_product"."id", "shop_product"."stock", "shop_product"."views", "shop_product"."updated" FROM "shop_product" WHERE "shop_product"."id" = 1 LIMIT 21 FOR UPDATE', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:12.726682+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''120e0e530687434e8d27b39926075887''::uuid, ''2026-12-31 19:08:12.733627+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100002' WHERE "shop_order"."id" = 2, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (2, 1798583481) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &23 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:21.309844+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (2, 1798744092) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &24 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:12.726682+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &38 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &39 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-        trace: &40
-        - &72 [&48 {id: &12 {actor: A, label: 157521163, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &80 [&49 {id: &13 {actor: A, label: 2210251805, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [&50 {id: &24 {actor: A, label: 4162202473, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&51 {id: &25 {actor: A, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&52 {id: &26 {actor: A, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [&53 {id: &27 {actor: A, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
-        - [&54 {id: &14 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 6]
-        - [&55 {id: &9 {actor: B, label: 157521163, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
-        - &56 [{id: &10 {actor: B, label: 2210251805, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
-        - &57 [{id: &11 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        - &26 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &27 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+        trace: &28
+        - &33 [{id: &12 {actor: A, label: 157521163, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &34 [{id: &13 {actor: A, label: 2210251805, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &35 [{id: &67 {actor: A, label: 4162202473, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&36 {id: &68 {actor: A, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&37 {id: &69 {actor: A, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [&38 {id: &70 {actor: A, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [&39 {id: &14 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 6]
+        - [&40 {id: &9 {actor: B, label: 157521163, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - &41 [{id: &10 {actor: B, label: 2210251805, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - &42 [{id: &11 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
         reached: 0
-        exchanges: &41 [&28 {slot: A, request: 'GET /for_update_stale?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &58 {slot: B, request: 'GET /for_update_stale?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &42 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &29 [&46 {slot: A, request: 'GET /for_update_stale?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &45 {slot: B, request: 'GET /for_update_stale?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &30 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798583481.0714555, length: 0.6331429481506348}
+          clock: {start: 1798744092.6756258, length: 0.14139509201049805}
           changes:
           - table: &17
               name: shop_order
               columns: [&6 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, {name: number, is_key: false, data_type: "", is_generated: false}, {name: token, is_key: false, data_type: "", is_generated: false}, {name: created, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_order
               is_view: false
-            row: ["2", "1", "1", ORD-100002, c7cabacc-7726-4d9b-a61c-3e4ae8d2cbdf, "2026-12-29 22:31:21.331131+00"]
+            row: ["2", "1", "1", ORD-100002, "120e0e53-0687-434e-8d27-b39926075887", "2026-12-31 19:08:12.733627+00"]
             count: 1
           - table: &18
               name: shop_payment
               columns: [*6, {name: order_ref, is_key: false, data_type: "", is_generated: false}, {name: epoch, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_payment
               is_view: false
-            row: ["102", "2", "1798583481"]
+            row: ["102", "2", "1798744092"]
             count: 1
           - table: &7
               name: shop_product
               columns: [*6, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: views, is_key: false, data_type: "", is_generated: false}, {name: updated, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_product
               is_view: false
-            row: ["1", "0", "0", "2026-12-29 22:31:21.309844+00"]
+            row: ["1", "0", "0", "2026-12-31 19:08:12.726682+00"]
             count: 1
           - &19
             table: *7
-            row: ["1", "1", "0", "2026-12-29 22:31:09.895217+00"]
+            row: ["1", "1", "0", "2026-12-31 19:08:00.285216+00"]
             count: -1
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [17110, 19370, 24084, 26810, 32909, 34109, 34427, 37283, 37535, 37823, 37997, 38377, 38681, 41409, 41617, 43029, 43457, 43531, 43985, 45015, 45321, 46825]
+          ports: &20 [21703, 24337, 27608, 28708, 34981, 35525, 35983, 36641, 37841, 37905, 38661, 38697, 39297, 41427, 42135, 42349, 42445, 42565, 42943, 43371, 44787, 45279]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &47 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &29 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &30 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:21.987881+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''2481be30bb214cf891b2a99859c56c59''::uuid, ''2026-12-29 22:31:22.015198+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &86 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &90 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:12.882583+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''292ceb57dcfd49ed812c7defa7d7bd7b''::uuid, ''2026-12-31 19:08:12.897386+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100003' WHERE "shop_order"."id" = 3, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (3, 1798583482) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &31 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &8 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:21.987881+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (3, 1798744092) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &88 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &8 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:12.882583+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &46 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &87 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
         trace:
-        - &60 [{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &61 [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [&62 {id: &32 {actor: B, label: 4162202473, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&63 {id: &33 {actor: B, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&64 {id: &34 {actor: B, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [&65 {id: &35 {actor: B, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
-        - [&66 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 6]
-        - [&67 {id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 7]
-        - &68 [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 8]
-        - &69 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        - &89 [&51 {id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &92 [&52 {id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [&53 {id: &63 {actor: B, label: 4162202473, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&54 {id: &64 {actor: B, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&55 {id: &65 {actor: B, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [&56 {id: &66 {actor: B, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [&57 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 6]
+        - [&58 {id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - &59 [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - &60 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 9]
         reached: 0
-        exchanges: &70 [&36 {slot: B, request: 'GET /for_update_stale?buyer=2', status: 200, location: null, is_dropped: false, body: []}, {slot: A, request: 'GET /for_update_stale?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &71 {A: *15, B: *16}
+        exchanges: &61 [&71 {slot: B, request: 'GET /for_update_stale?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: 'GET /for_update_stale?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &62 {A: *15, B: *16}
         logs: {}
         state:
-          clock: {start: 1798583481.7407484, length: 0.5595998764038086}
+          clock: {start: 1798744092.8286417, length: 0.1432020664215088}
           changes:
           - table: *17
-            row: ["3", "1", "2", ORD-100003, "2481be30-bb21-4cf8-91b2-a99859c56c59", "2026-12-29 22:31:22.015198+00"]
+            row: ["3", "1", "2", ORD-100003, "292ceb57-dcfd-49ed-812c-7defa7d7bd7b", "2026-12-31 19:08:12.897386+00"]
             count: 1
           - table: *18
-            row: ["103", "3", "1798583482"]
+            row: ["103", "3", "1798744092"]
             count: 1
           - table: *7
-            row: ["1", "0", "0", "2026-12-29 22:31:21.987881+00"]
+            row: ["1", "0", "0", "2026-12-31 19:08:12.882583+00"]
             count: 1
           - *19
           calls: []
@@ -129,122 +134,36 @@ Checked:
           ports: *20
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *21
         fault: null
         steps:
-        - *21
         - *22
-        - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:22.580836+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''344e4e2870a347b68d9abe07e8564be1''::uuid, ''2026-12-29 22:31:22.599072+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *23
+        - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:13.033914+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''4b656e0aadd7470c816f03729e41df7a''::uuid, ''2026-12-31 19:08:13.041987+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100004' WHERE "shop_order"."id" = 4, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (4, 1798583482) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *23
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
-        trace:
-        - [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *24, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *25, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *26, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *27, position: 0, pauses_before: 0, is_uncontended: true}, 5]
-        - [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 6]
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (4, 1798744093) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *24
+        - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &25 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:13.033914+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *25, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *26
+        events: *27
+        trace: *28
         reached: 0
-        exchanges: [*28]
-        endings: {A: *16}
+        exchanges: *29
+        endings: *30
         logs: {}
         state:
-          clock: {start: 1798583482.3272746, length: 0.3483085632324219}
+          clock: {start: 1798744092.9811888, length: 0.13654756546020508}
           changes:
           - table: *17
-            row: ["4", "1", "1", ORD-100004, "344e4e28-70a3-47b6-8d9a-be07e8564be1", "2026-12-29 22:31:22.599072+00"]
+            row: ["4", "1", "1", ORD-100004, "4b656e0a-add7-470c-816f-03729e41df7a", "2026-12-31 19:08:13.041987+00"]
             count: 1
           - table: *18
-            row: ["104", "4", "1798583482"]
+            row: ["104", "4", "1798744093"]
             count: 1
           - table: *7
-            row: ["1", "0", "0", "2026-12-29 22:31:22.580836+00"]
-            count: 1
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - *29
-        - *30
-        - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:22.975331+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''cac8aadbaa0c4b6f86a96b1f0a7d596a''::uuid, ''2026-12-29 22:31:23.003835+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100005' WHERE "shop_order"."id" = 5, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (5, 1798583483) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *31
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}]
-        trace:
-        - [{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *32, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *33, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *34, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *35, position: 0, pauses_before: 0, is_uncontended: true}, 5]
-        - [{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 6]
-        reached: 0
-        exchanges: [*36]
-        endings: {B: *16}
-        logs: {}
-        state:
-          clock: {start: 1798583482.707872, length: 0.4155890941619873}
-          changes:
-          - table: *17
-            row: ["5", "1", "2", ORD-100005, cac8aadb-aa0c-4b6f-86a9-6b1f0a7d596a, "2026-12-29 22:31:23.003835+00"]
-            count: 1
-          - table: *18
-            row: ["105", "5", "1798583483"]
-            count: 1
-          - table: *7
-            row: ["1", "0", "0", "2026-12-29 22:31:22.975331+00"]
-            count: 1
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps:
-        - *21
-        - *22
-        - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:23.415584+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''c27cb3ba2c8d404ebb9c5ac62d523464''::uuid, ''2026-12-29 22:31:23.438320+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100006' WHERE "shop_order"."id" = 6, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (6, 1798583483) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *23
-        - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &37 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:23.415584+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *37, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *38
-        events: *39
-        trace: *40
-        reached: 0
-        exchanges: *41
-        endings: *42
-        logs: {}
-        state:
-          clock: {start: 1798583483.175044, length: 0.6604330539703369}
-          changes:
-          - table: *17
-            row: ["6", "1", "1", ORD-100006, c27cb3ba-2c8d-404e-bb9c-5ac62d523464, "2026-12-29 22:31:23.43832+00"]
-            count: 1
-          - table: *18
-            row: ["106", "6", "1798583483"]
-            count: 1
-          - table: *7
-            row: ["1", "0", "0", "2026-12-29 22:31:23.415584+00"]
+            row: ["1", "0", "0", "2026-12-31 19:08:13.033914+00"]
             count: 1
           - *19
           calls: []
@@ -257,36 +176,126 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
           steps:
-          - *21
           - *22
-          - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:24.964308+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''3bf724aa55634f79aa0f4c05e0c5e7ce''::uuid, ''2026-12-29 22:31:24.993598+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *23
+          - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:14.205172+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''598e6440cd924c38962caa7f9502e4ee''::uuid, ''2026-12-31 19:08:14.228320+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100007' WHERE "shop_order"."id" = 7, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (7, 1798744094) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *24
+          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &31 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:14.205172+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *31, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *26
+          events: *27
+          trace: *28
+          reached: 0
+          exchanges: *29
+          endings: *30
+          logs: {}
+          state:
+            clock: {start: 1798744094.072682, length: 0.3142247200012207}
+            changes:
+            - table: *17
+              row: ["7", "1", "1", ORD-100007, "598e6440-cd92-4c38-962c-aa7f9502e4ee", "2026-12-31 19:08:14.22832+00"]
+              count: 1
+            - table: *18
+              row: ["107", "7", "1798744094"]
+              count: 1
+            - table: *7
+              row: ["1", "0", "0", "2026-12-31 19:08:14.205172+00"]
+              count: 1
+            - *19
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *20
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *21
+          fault: null
+          steps:
+          - *22
+          - *23
+          - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:14.542846+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &32 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:14.542846+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''2becea18455e4eb5a0e651f28d98bca6''::uuid, ''2026-12-31 19:08:14.588659+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100008' WHERE "shop_order"."id" = 8, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (8, 1798744094) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *24
+          - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *32, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *26
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 3}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+          trace:
+          - *33
+          - *34
+          - *35
+          - [*36, 4]
+          - [*37, 5]
+          - [*38, 6]
+          - [*39, 7]
+          - [*40, 3]
+          - *41
+          - *42
+          reached: 0
+          exchanges: *29
+          endings: *30
+          logs: {}
+          state:
+            clock: {start: 1798744094.4226758, length: 0.23991751670837402}
+            changes:
+            - table: *17
+              row: ["8", "1", "1", ORD-100008, "2becea18-455e-4eb5-a0e6-51f28d98bca6", "2026-12-31 19:08:14.588659+00"]
+              count: 1
+            - table: *18
+              row: ["108", "8", "1798744094"]
+              count: 1
+            - table: *7
+              row: ["1", "0", "0", "2026-12-31 19:08:14.542846+00"]
+              count: 1
+            - *19
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *20
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *21
+          fault: null
+          steps:
+          - *22
+          - *23
+          - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:14.777511+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''7ee3aa949a494ad28b94177bdac67e07''::uuid, ''2026-12-31 19:08:14.788765+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100009' WHERE "shop_order"."id" = 9, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (9, 1798583485) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *23
-          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &43 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:24.964308+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (9, 1798744094) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *24
+          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &43 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:14.777511+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *43, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *38
-          events: *39
-          trace: *40
+          - *26
+          events: *27
+          trace: *28
           reached: 0
-          exchanges: *41
-          endings: *42
+          exchanges: *29
+          endings: *30
           logs: {}
           state:
-            clock: {start: 1798583484.6856613, length: 0.662337064743042}
+            clock: {start: 1798744094.6823082, length: 1.4946191310882568}
             changes:
             - table: *17
-              row: ["9", "1", "1", ORD-100009, "3bf724aa-5563-4f79-aa0f-4c05e0c5e7ce", "2026-12-29 22:31:24.993598+00"]
+              row: ["9", "1", "1", ORD-100009, "7ee3aa94-9a49-4ad2-8b94-177bdac67e07", "2026-12-31 19:08:14.788765+00"]
               count: 1
             - table: *18
-              row: ["109", "9", "1798583485"]
+              row: ["109", "9", "1798744094"]
               count: 1
             - table: *7
-              row: ["1", "0", "0", "2026-12-29 22:31:24.964308+00"]
+              row: ["1", "0", "0", "2026-12-31 19:08:14.777511+00"]
               count: 1
             - *19
             calls: []
@@ -297,36 +306,36 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
           steps:
-          - *21
-          - *22
-          - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:25.636458+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''ebccb6dd82f44d538556aa171fbbc8f5''::uuid, ''2026-12-29 22:31:25.643905+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100010' WHERE "shop_order"."id" = 10, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (10, 1798583485) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *23
-          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &44 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:25.636458+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *44, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *38
-          events: *39
-          trace: *40
+          - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:16.377141+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''ba7300ab63424c52828af397fbfc7ab0''::uuid, ''2026-12-31 19:08:16.384890+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100010' WHERE "shop_order"."id" = 10, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (10, 1798744096) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &50 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &44 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:16.377141+00'"], count: 1}}, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *44, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &48 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *27
+          trace: *28
           reached: 0
-          exchanges: *41
-          endings: *42
+          exchanges: [*45, *46]
+          endings: *30
           logs: {}
           state:
-            clock: {start: 1798583485.402206, length: 0.38908910751342773}
+            clock: {start: 1798744096.2209709, length: 0.22707819938659668}
             changes:
             - table: *17
-              row: ["10", "1", "1", ORD-100010, ebccb6dd-82f4-4d53-8556-aa171fbbc8f5, "2026-12-29 22:31:25.643905+00"]
+              row: ["10", "1", "1", ORD-100010, ba7300ab-6342-4c52-828a-f397fbfc7ab0, "2026-12-31 19:08:16.38489+00"]
               count: 1
             - table: *18
-              row: ["110", "10", "1798583485"]
+              row: ["110", "10", "1798744096"]
               count: 1
             - table: *7
-              row: ["1", "0", "0", "2026-12-29 22:31:25.636458+00"]
+              row: ["1", "0", "0", "2026-12-31 19:08:16.377141+00"]
               count: 1
             - *19
             calls: []
@@ -337,136 +346,46 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *47
           fault: null
           steps:
-          - *21
-          - *22
-          - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:26.043092+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''792ae82a20424ea49ffe84f5fac7160a''::uuid, ''2026-12-29 22:31:26.061398+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100011' WHERE "shop_order"."id" = 11, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (11, 1798583486) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *23
-          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &45 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:26.043092+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *45, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *38
-          events: *39
-          trace: *40
-          reached: 0
-          exchanges: *41
-          endings: *42
-          logs: {}
-          state:
-            clock: {start: 1798583485.845816, length: 1.624135971069336}
-            changes:
-            - table: *17
-              row: ["11", "1", "1", ORD-100011, "792ae82a-2042-4ea4-9ffe-84f5fac7160a", "2026-12-29 22:31:26.061398+00"]
-              count: 1
-            - table: *18
-              row: ["111", "11", "1798583486"]
-              count: 1
-            - table: *7
-              row: ["1", "0", "0", "2026-12-29 22:31:26.043092+00"]
-              count: 1
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &47 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:27.841002+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &88 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &89 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:27.841002+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''b3af01a325c04a44acca8c67a86f1ea2''::uuid, ''2026-12-29 22:31:27.856031+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100012' WHERE "shop_order"."id" = 12, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (12, 1798583487) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *46
-          - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *31
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 0}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+          - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &49 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:16.747868+00'"], count: 1}}, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:16.747868+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''cad9a73e83df4aec8921596da5061c83''::uuid, ''2026-12-31 19:08:16.778953+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100011' WHERE "shop_order"."id" = 11, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (11, 1798744096) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *48
+          - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *49, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *50
+          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 0}, {Answered: 8}, {Answered: 9}, {Ended: A}]
           trace:
-          - [*48, 1]
-          - [*49, 2]
-          - [*50, 3]
-          - [*51, 4]
-          - [*52, 5]
-          - [*53, 6]
-          - [*54, 7]
-          - [*55, 0]
-          - *56
-          - *57
-          reached: 0
-          exchanges: [*58, *28]
-          endings: *42
-          logs: {}
-          state:
-            clock: {start: 1798583487.5365257, length: 0.38658642768859863}
-            changes:
-            - table: *17
-              row: ["12", "1", "1", ORD-100012, b3af01a3-25c0-4a44-acca-8c67a86f1ea2, "2026-12-29 22:31:27.856031+00"]
-              count: 1
-            - table: *18
-              row: ["112", "12", "1798583487"]
-              count: 1
-            - table: *7
-              row: ["1", "0", "0", "2026-12-29 22:31:27.841002+00"]
-              count: 1
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - *29
-          - *30
-          - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &59 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:28.286287+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:28.286287+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''0ccd4e04d5914822ba41adf3241f7e83''::uuid, ''2026-12-29 22:31:28.311448+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100013' WHERE "shop_order"."id" = 13, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (13, 1798583488) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *31
-          - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *59, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *46
-          events: [{Answered: 0}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Ended: A}]
-          trace:
+          - [*51, 1]
+          - [*52, 2]
+          - [*53, 3]
+          - [*54, 4]
+          - [*55, 5]
+          - [*56, 6]
+          - [*57, 7]
+          - [*58, 0]
+          - *59
           - *60
-          - *61
-          - [*62, 3]
-          - [*63, 4]
-          - [*64, 5]
-          - [*65, 6]
-          - [*66, 7]
-          - [*67, 2]
-          - *68
-          - *69
           reached: 0
-          exchanges: *70
-          endings: *71
+          exchanges: *61
+          endings: *62
           logs: {}
           state:
-            clock: {start: 1798583488.0193784, length: 0.4184861183166504}
+            clock: {start: 1798744096.4780529, length: 0.38085103034973145}
             changes:
             - table: *17
-              row: ["13", "1", "2", ORD-100013, "0ccd4e04-d591-4822-ba41-adf3241f7e83", "2026-12-29 22:31:28.311448+00"]
+              row: ["11", "1", "2", ORD-100011, cad9a73e-83df-4aec-8921-596da5061c83, "2026-12-31 19:08:16.778953+00"]
               count: 1
             - table: *18
-              row: ["113", "13", "1798583488"]
+              row: ["111", "11", "1798744096"]
               count: 1
             - table: *7
-              row: ["1", "0", "0", "2026-12-29 22:31:28.286287+00"]
+              row: ["1", "0", "0", "2026-12-31 19:08:16.747868+00"]
               count: 1
             - *19
             calls: []
@@ -478,60 +397,60 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &73 {order: [A, B], pauses: [*13]}
+            plan: &72 {order: [A, B], pauses: [*13], swaps_workers: false}
             fault: null
             steps:
-            - *21
-            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:24.420136+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &74 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &75 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:24.420136+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''dd30a0c38b964166af69fa03ec3c20ed''::uuid, ''2026-12-29 22:31:24.427422+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100007' WHERE "shop_order"."id" = 7, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (7, 1798583484) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *38
-            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:24.499038+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''b4e3f6bc85624858b4d0e45cfc5dbe92''::uuid, ''2026-12-29 22:31:24.517113+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100008' WHERE "shop_order"."id" = 8, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (8, 1798583484) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *23
-            events: &76 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 1}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
-            trace: &77
-            - *72
-            - [&81 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&82 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *34, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [{id: *35, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - *22
+            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:13.225982+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &73 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &74 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:13.225982+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''6bc78d5254f946768d3fd07c754d4481''::uuid, ''2026-12-31 19:08:13.234338+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100005' WHERE "shop_order"."id" = 5, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (5, 1798744093) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *26
+            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:13.260445+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''ef82376602bd495d83f8bf9cd194dbaf''::uuid, ''2026-12-31 19:08:13.267928+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100006' WHERE "shop_order"."id" = 6, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (6, 1798744093) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *24
+            events: &75 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 1}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
+            trace: &76
+            - *33
+            - [&79 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&80 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *63, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *64, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *65, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *66, position: 1, pauses_before: 1, is_uncontended: false}, 7]
             - [{id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 8]
             - [{id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&83 {id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 9]
-            - [&84 {id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 10]
-            - [&85 {id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 11]
-            - [&86 {id: *27, position: 0, pauses_before: 1, is_uncontended: true}, 12]
-            - [&87 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 13]
+            - [&81 {id: *67, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - [&82 {id: *68, position: 0, pauses_before: 1, is_uncontended: true}, 10]
+            - [&83 {id: *69, position: 0, pauses_before: 1, is_uncontended: true}, 11]
+            - [&84 {id: *70, position: 0, pauses_before: 1, is_uncontended: true}, 12]
+            - [&85 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: &78 [*28, *36]
-            endings: &79 {A: *16, B: *16}
+            exchanges: &77 [*46, *71]
+            endings: &78 {A: *16, B: *16}
             logs: {}
             state:
-              clock: {start: 1798583483.9108486, length: 0.6895527839660645}
+              clock: {start: 1798744093.1358304, length: 0.14610886573791504}
               changes:
               - table: *17
-                row: ["7", "1", "2", ORD-100007, dd30a0c3-8b96-4166-af69-fa03ec3c20ed, "2026-12-29 22:31:24.427422+00"]
+                row: ["5", "1", "2", ORD-100005, "6bc78d52-54f9-4676-8d3f-d07c754d4481", "2026-12-31 19:08:13.234338+00"]
                 count: 1
               - table: *17
-                row: ["8", "1", "1", ORD-100008, b4e3f6bc-8562-4858-b4d0-e45cfc5dbe92, "2026-12-29 22:31:24.517113+00"]
+                row: ["6", "1", "1", ORD-100006, ef823766-02bd-495d-83f8-bf9cd194dbaf, "2026-12-31 19:08:13.267928+00"]
                 count: 1
               - table: *18
-                row: ["107", "7", "1798583484"]
+                row: ["105", "5", "1798744093"]
                 count: 1
               - table: *18
-                row: ["108", "8", "1798583484"]
+                row: ["106", "6", "1798744093"]
                 count: 1
               - table: *7
-                row: ["1", "0", "0", "2026-12-29 22:31:24.499038+00"]
+                row: ["1", "0", "0", "2026-12-31 19:08:13.260445+00"]
                 count: 1
               - *19
               calls: []
@@ -543,46 +462,46 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *73
+          - plan: *72
             fault: null
             steps:
-            - *21
-            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:28.919372+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *22
+            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:17.409987+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *73
             - *74
-            - *75
-            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:28.919372+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''67eb0ecf11714fa78048364ff6e3da9c''::uuid, ''2026-12-29 22:31:28.930919+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100014' WHERE "shop_order"."id" = 14, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (14, 1798583488) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *38
-            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:29.020496+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''0e58d989116a4551a5c5f23aa61d0571''::uuid, ''2026-12-29 22:31:29.043067+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100015' WHERE "shop_order"."id" = 15, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (15, 1798583489) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *23
-            events: *76
-            trace: *77
+            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:17.409987+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''a491c767d72e45c1bbc404fc57b28f35''::uuid, ''2026-12-31 19:08:17.427364+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100012' WHERE "shop_order"."id" = 12, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (12, 1798744097) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *26
+            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:17.472406+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''6b83d143739f4ec0988ff6762032da6b''::uuid, ''2026-12-31 19:08:17.492131+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100013' WHERE "shop_order"."id" = 13, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (13, 1798744097) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *24
+            events: *75
+            trace: *76
             reached: 1
-            exchanges: *78
-            endings: *79
+            exchanges: *77
+            endings: *78
             logs: {}
             state:
-              clock: {start: 1798583488.491736, length: 0.6292862892150879}
+              clock: {start: 1798744096.9223037, length: 0.6533536911010742}
               changes:
               - table: *17
-                row: ["14", "1", "2", ORD-100014, "67eb0ecf-1171-4fa7-8048-364ff6e3da9c", "2026-12-29 22:31:28.930919+00"]
+                row: ["12", "1", "2", ORD-100012, a491c767-d72e-45c1-bbc4-04fc57b28f35, "2026-12-31 19:08:17.427364+00"]
                 count: 1
               - table: *17
-                row: ["15", "1", "1", ORD-100015, "0e58d989-116a-4551-a5c5-f23aa61d0571", "2026-12-29 22:31:29.043067+00"]
+                row: ["13", "1", "1", ORD-100013, "6b83d143-739f-4ec0-988f-f6762032da6b", "2026-12-31 19:08:17.492131+00"]
                 count: 1
               - table: *18
-                row: ["114", "14", "1798583488"]
+                row: ["112", "12", "1798744097"]
                 count: 1
               - table: *18
-                row: ["115", "15", "1798583489"]
+                row: ["113", "13", "1798744097"]
                 count: 1
               - table: *7
-                row: ["1", "0", "0", "2026-12-29 22:31:29.020496+00"]
+                row: ["1", "0", "0", "2026-12-31 19:08:17.472406+00"]
                 count: 1
               - *19
               calls: []
@@ -595,62 +514,63 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *12, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*24]}
+            plan: {order: [A, B], pauses: [*67], swaps_workers: false}
             fault: null
             steps:
-            - *21
             - *22
-            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:29.381211+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *74
-            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:29.381211+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''a8ca0070af2c482faf98446f3736650a''::uuid, ''2026-12-29 22:31:29.735637+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100016' WHERE "shop_order"."id" = 16, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (16, 1798583489) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *23
-            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:29.965100+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''2433db38eada4de29a1e241a9a817427''::uuid, ''2026-12-29 22:31:29.975277+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100017' WHERE "shop_order"."id" = 17, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (17, 1798583490) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *38
+            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:18.018112+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *73
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:18.018112+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''272de507006c47458e2ac513fa486458''::uuid, ''2026-12-31 19:08:18.254721+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100014' WHERE "shop_order"."id" = 14, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (14, 1798744098) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *24
+            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:18.421573+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''ed17e34a51db434d9c508f837848564a''::uuid, ''2026-12-31 19:08:18.472138+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100015' WHERE "shop_order"."id" = 15, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (15, 1798744098) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *26
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 4}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
             trace:
-            - *72
-            - *80
-            - [*81, 3]
-            - [*82, 4]
-            - [*83, 2]
-            - [*84, 5]
-            - [*85, 6]
-            - [*86, 7]
-            - [*87, 8]
-            - [{id: *32, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-            - [{id: *34, position: 1, pauses_before: 1, is_uncontended: true}, 11]
-            - [{id: *35, position: 1, pauses_before: 1, is_uncontended: true}, 12]
+            - *33
+            - *34
+            - [*79, 3]
+            - [*80, 4]
+            - [*81, 2]
+            - [*82, 5]
+            - [*83, 6]
+            - [*84, 7]
+            - [*85, 8]
+            - [{id: *63, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+            - [{id: *64, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+            - [{id: *65, position: 1, pauses_before: 1, is_uncontended: true}, 11]
+            - [{id: *66, position: 1, pauses_before: 1, is_uncontended: true}, 12]
             - [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: *78
-            endings: *79
+            exchanges: *77
+            endings: *78
             logs: {}
             state:
-              clock: {start: 1798583489.1630774, length: 0.8999736309051514}
+              clock: {start: 1798744097.7065275, length: 0.8148901462554932}
               changes:
               - table: *17
-                row: ["16", "1", "1", ORD-100016, a8ca0070-af2c-482f-af98-446f3736650a, "2026-12-29 22:31:29.735637+00"]
+                row: ["14", "1", "1", ORD-100014, "272de507-006c-4745-8e2a-c513fa486458", "2026-12-31 19:08:18.254721+00"]
                 count: 1
               - table: *17
-                row: ["17", "1", "2", ORD-100017, "2433db38-eada-4de2-9a1e-241a9a817427", "2026-12-29 22:31:29.975277+00"]
+                row: ["15", "1", "2", ORD-100015, ed17e34a-51db-434d-9c50-8f837848564a, "2026-12-31 19:08:18.472138+00"]
                 count: 1
               - table: *18
-                row: ["116", "16", "1798583489"]
+                row: ["114", "14", "1798744098"]
                 count: 1
               - table: *18
-                row: ["117", "17", "1798583490"]
+                row: ["115", "15", "1798744098"]
                 count: 1
               - table: *7
-                row: ["1", "0", "0", "2026-12-29 22:31:29.9651+00"]
+                row: ["1", "0", "0", "2026-12-31 19:08:18.421573+00"]
                 count: 1
               - *19
               calls: []
@@ -667,60 +587,60 @@ Checked:
           count: 5
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*10]}
+            plan: {order: [B, A], pauses: [*10], swaps_workers: false}
             fault: null
             steps:
-            - *29
-            - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:31.527315+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *86
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:22.15819+00'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &91 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:22.158190+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''d2b18c0395aa4c7a969926e215ec2c81''::uuid, ''2026-12-31 19:08:22.173377+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100024' WHERE "shop_order"."id" = 24, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (24, 1798744102) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *87
+            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:22.235499+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''dad8c1cb3fc44c1583aa7856ff7e569f''::uuid, ''2026-12-31 19:08:22.264154+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100025' WHERE "shop_order"."id" = 25, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (25, 1798744102) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *88
-            - *89
-            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:31.527315+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''bf9a54cbbf09427baf1dafe868ea8e3c''::uuid, ''2026-12-29 22:31:31.546161+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100020' WHERE "shop_order"."id" = 20, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (20, 1798583491) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *46
-            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:31.653404+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''1b6d9c284b7244e183e3231511bb62f9''::uuid, ''2026-12-29 22:31:31.679504+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100021' WHERE "shop_order"."id" = 21, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (21, 1798583491) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *31
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 1}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
             trace:
-            - *60
-            - [&90 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&91 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [{id: *27, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - *89
+            - [&93 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&94 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *67, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *68, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *69, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *70, position: 1, pauses_before: 1, is_uncontended: false}, 7]
             - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 8]
             - [{id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&92 {id: *32, position: 0, pauses_before: 1, is_uncontended: true}, 9]
-            - [&93 {id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 10]
-            - [&94 {id: *34, position: 0, pauses_before: 1, is_uncontended: true}, 11]
-            - [&95 {id: *35, position: 0, pauses_before: 1, is_uncontended: true}, 12]
-            - [&96 {id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 13]
+            - [&95 {id: *63, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - [&96 {id: *64, position: 0, pauses_before: 1, is_uncontended: true}, 10]
+            - [&97 {id: *65, position: 0, pauses_before: 1, is_uncontended: true}, 11]
+            - [&98 {id: *66, position: 0, pauses_before: 1, is_uncontended: true}, 12]
+            - [&99 {id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: &97 [*36, *28]
-            endings: *79
+            exchanges: &100 [*71, *46]
+            endings: *78
             logs: {}
             state:
-              clock: {start: 1798583490.9720852, length: 0.7958545684814453}
+              clock: {start: 1798744101.7757146, length: 0.5713200569152832}
               changes:
               - table: *17
-                row: ["20", "1", "1", ORD-100020, bf9a54cb-bf09-427b-af1d-afe868ea8e3c, "2026-12-29 22:31:31.546161+00"]
+                row: ["24", "1", "1", ORD-100024, d2b18c03-95aa-4c7a-9699-26e215ec2c81, "2026-12-31 19:08:22.173377+00"]
                 count: 1
               - table: *17
-                row: ["21", "1", "2", ORD-100021, "1b6d9c28-4b72-44e1-83e3-231511bb62f9", "2026-12-29 22:31:31.679504+00"]
+                row: ["25", "1", "2", ORD-100025, dad8c1cb-3fc4-4c15-83aa-7856ff7e569f, "2026-12-31 19:08:22.264154+00"]
                 count: 1
               - table: *18
-                row: ["120", "20", "1798583491"]
+                row: ["124", "24", "1798744102"]
                 count: 1
               - table: *18
-                row: ["121", "21", "1798583491"]
+                row: ["125", "25", "1798744102"]
                 count: 1
               - table: *7
-                row: ["1", "0", "0", "2026-12-29 22:31:31.653404+00"]
+                row: ["1", "0", "0", "2026-12-31 19:08:22.235499+00"]
                 count: 1
               - *19
               calls: []
@@ -730,67 +650,67 @@ Checked:
               ports: *20
               delay_queues: []
               has_unread_keys: false
-          number: 4
+          number: 7
           replays: []
           controls: []
           has_late_job: false
           count: 1
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*32]}
+            plan: {order: [B, A], pauses: [*63], swaps_workers: false}
             fault: null
             steps:
-            - *29
-            - *30
-            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:32.009889+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *86
+            - *90
+            - {slot: B, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:22.652816+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *91
+            - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:08:22.652816+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''1ee841172e5943cca7c2309cec5faf1c''::uuid, ''2026-12-31 19:08:22.879030+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100026' WHERE "shop_order"."id" = 26, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (26, 1798744102) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *88
-            - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:31:32.009889+00'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''c0658fafc63d4a0f933bca9f46ce69cd''::uuid, ''2026-12-29 22:31:32.239145+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100022' WHERE "shop_order"."id" = 22, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (22, 1798583492) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *31
-            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-29 22:31:32.348299+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''e4bffd72d7f3404d9312b559459cf76e''::uuid, ''2026-12-29 22:31:32.375215+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100023' WHERE "shop_order"."id" = 23, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (23, 1798583492) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *46
+            - {slot: A, statement: {Sql: [['UPDATE "shop_product" SET "stock" = 0, "views" = 0, "updated" = ''2026-12-31 19:08:23.020042+00:00''::timestamptz WHERE "shop_product"."id" = 1', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''01c3c2179d0e4d228e0eabc45f705f5b''::uuid, ''2026-12-31 19:08:23.048333+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100027' WHERE "shop_order"."id" = 27, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (27, 1798744103) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *87
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 4}, {Ended: B}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
             trace:
-            - *60
-            - *61
-            - [*90, 3]
-            - [*91, 4]
-            - [*92, 2]
-            - [*93, 5]
-            - [*94, 6]
-            - [*95, 7]
-            - [*96, 8]
-            - [{id: *24, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-            - [{id: *25, position: 1, pauses_before: 1, is_uncontended: true}, 10]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: true}, 11]
-            - [{id: *27, position: 1, pauses_before: 1, is_uncontended: true}, 12]
+            - *89
+            - *92
+            - [*93, 3]
+            - [*94, 4]
+            - [*95, 2]
+            - [*96, 5]
+            - [*97, 6]
+            - [*98, 7]
+            - [*99, 8]
+            - [{id: *67, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+            - [{id: *68, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+            - [{id: *69, position: 1, pauses_before: 1, is_uncontended: true}, 11]
+            - [{id: *70, position: 1, pauses_before: 1, is_uncontended: true}, 12]
             - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: *97
-            endings: *79
+            exchanges: *100
+            endings: *78
             logs: {}
             state:
-              clock: {start: 1798583491.8183205, length: 0.6402077674865723}
+              clock: {start: 1798744102.4086094, length: 0.700279712677002}
               changes:
               - table: *17
-                row: ["22", "1", "2", ORD-100022, c0658faf-c63d-4a0f-933b-ca9f46ce69cd, "2026-12-29 22:31:32.239145+00"]
+                row: ["26", "1", "2", ORD-100026, "1ee84117-2e59-43cc-a7c2-309cec5faf1c", "2026-12-31 19:08:22.87903+00"]
                 count: 1
               - table: *17
-                row: ["23", "1", "1", ORD-100023, e4bffd72-d7f3-404d-9312-b559459cf76e, "2026-12-29 22:31:32.375215+00"]
+                row: ["27", "1", "1", ORD-100027, "01c3c217-9d0e-4d22-8e0e-abc45f705f5b", "2026-12-31 19:08:23.048333+00"]
                 count: 1
               - table: *18
-                row: ["122", "22", "1798583492"]
+                row: ["126", "26", "1798744102"]
                 count: 1
               - table: *18
-                row: ["123", "23", "1798583492"]
+                row: ["127", "27", "1798744103"]
                 count: 1
               - table: *7
-                row: ["1", "0", "0", "2026-12-29 22:31:32.348299+00"]
+                row: ["1", "0", "0", "2026-12-31 19:08:23.020042+00"]
                 count: 1
               - *19
               calls: []
@@ -800,7 +720,7 @@ Checked:
               ports: *20
               delay_queues: []
               has_unread_keys: false
-          number: 5
+          number: 8
           replays: []
           controls: []
           has_late_job: false
@@ -811,8 +731,9 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&99 {file: dj.py, line: 212, function: for_update_stale, is_package: false}, &98 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 2210251805, occurrence: 0}, [&100 {file: dj.py, line: 213, function: for_update_stale, is_package: false}, *98]]]
-          naming_table: [[157521163, *99], [2210251805, *100]]
+          traces: [[*12, [&102 {file: dj.py, line: 212, function: for_update_stale, is_package: false}, &101 {file: dj.py, line: 389, function: purchase, is_package: false}]], [*13, [&103 {file: dj.py, line: 213, function: for_update_stale, is_package: false}, *101]]]
+          naming_table: [[157521163, *102], [2210251805, *103]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

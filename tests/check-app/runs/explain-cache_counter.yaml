@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /discard], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /discard], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/discard"
-    headers: [[host, !bytes "127.0.0.1:17213"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:15288"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -101,7 +101,7 @@ Checked:
         endings: &33 {A: &26 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &25 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798698489.2740836, length: 0.1444709300994873}
+          clock: {start: 1798745624.320576, length: 0.28667449951171875}
           changes:
           - *15
           - *16
@@ -113,7 +113,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &27 [12643, 21772, 24571, 26011, 33345, 33413, 33721, 33895, 34203, 34973, 35701, 36751, 36779, 38251, 38459, 39029, 39361, 41121, 41625, 41823, 42653, 44813]
+          ports: &27 [12178, 17277, 25616, 28042, 33221, 34871, 35437, 35577, 36697, 36873, 37307, 38899, 39693, 40437, 40657, 41247, 41339, 42713, 42911, 43191, 44589, 46655]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -138,7 +138,7 @@ Checked:
         endings: {A: *25, B: *26}
         logs: {}
         state:
-          clock: {start: 1798698489.4619975, length: 0.20397472381591797}
+          clock: {start: 1798745624.6357856, length: 0.4334864616394043}
           changes:
           - *15
           - *16
@@ -166,39 +166,13 @@ Checked:
           endings: *33
           logs: {}
           state:
-            clock: {start: 1798698489.976255, length: 0.16106057167053223}
+            clock: {start: 1798745625.78308, length: 0.35881710052490234}
             changes:
             - *15
             - *16
             - *17
             - table: *18
               row: ["7", "3", null]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *27
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *28
-          fault: null
-          steps: *29
-          events: *30
-          trace: *31
-          reached: 0
-          exchanges: *32
-          endings: *33
-          logs: {}
-          state:
-            clock: {start: 1798698490.7169585, length: 0.16056156158447266}
-            changes:
-            - *15
-            - *16
-            - *17
-            - table: *18
-              row: ["12", "3", null]
               count: 1
             calls: []
             violation: null
@@ -239,7 +213,7 @@ Checked:
             endings: &46 {A: *26, B: *26}
             logs: {}
             state:
-              clock: {start: 1798698489.7050314, length: 0.23497891426086426}
+              clock: {start: 1798745625.17701, length: 0.5357825756072998}
               changes:
               - *15
               - *16
@@ -272,7 +246,7 @@ Checked:
             endings: *46
             logs: {}
             state:
-              clock: {start: 1798698490.1616037, length: 0.2276744842529297}
+              clock: {start: 1798745626.235878, length: 0.5369811058044434}
               changes:
               - *15
               - *16
@@ -300,7 +274,7 @@ Checked:
             endings: *46
             logs: {}
             state:
-              clock: {start: 1798698490.4067953, length: 0.2827746868133545}
+              clock: {start: 1798745626.8618295, length: 0.33739161491394043}
               changes:
               - *15
               - *16
@@ -321,6 +295,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *24, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*13], swaps_workers: false}
@@ -353,16 +328,16 @@ Checked:
             endings: *46
             logs: {}
             state:
-              clock: {start: 1798698490.9325182, length: 0.22901082038879395}
+              clock: {start: 1798745627.7905166, length: 0.402209997177124}
               changes:
               - *15
               - *16
               - *47
               - table: *18
-                row: ["13", "3", null]
+                row: ["14", "3", null]
                 count: 1
               - table: *18
-                row: ["14", "3", null]
+                row: ["15", "3", null]
                 count: 1
               calls: []
               violation: null
@@ -408,16 +383,16 @@ Checked:
             endings: *46
             logs: {}
             state:
-              clock: {start: 1798698491.1908557, length: 0.19359469413757324}
+              clock: {start: 1798745628.2993083, length: 0.3490769863128662}
               changes:
               - *15
               - *16
               - *47
               - table: *18
-                row: ["15", "3", null]
+                row: ["16", "3", null]
                 count: 1
               - table: *18
-                row: ["16", "3", null]
+                row: ["17", "3", null]
                 count: 1
               calls: []
               violation: null
@@ -437,8 +412,8 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*36, [&65 {file: server.py, line: 113, function: discard, is_package: false}, &64 {file: server.py, line: 156, function: do_POST, is_package: false}]], [*38, [&66 {file: server.py, line: 115, function: discard, is_package: false}, *64]]]
-          naming_table: [[3838718575, *65], [676345871, *66]]
+          traces: [[*24, [{file: server.py, line: 18, function: one, is_package: false}, &65 {file: server.py, line: 110, function: discard, is_package: false}, &64 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*37, [&66 {file: server.py, line: 114, function: discard, is_package: false}, *64]]]
+          naming_table: [[2149421326, *65], [561518206, *66]]
         fix: Untried
   unchecked: []
   independent: []

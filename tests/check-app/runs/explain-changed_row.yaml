@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /shelve, POST /close], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /shelve, POST /close], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/shelve"
-    headers: &2 [[host, !bytes "127.0.0.1:17386"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:16590"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -98,13 +98,13 @@ Checked:
         endings: &19 {A: &14 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *14}
         logs: {}
         state:
-          clock: {start: 1798686864.8273387, length: 0.42125487327575684}
+          clock: {start: 1798745603.190586, length: 0.25919556617736816}
           changes: *15
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [12916, 17646, 27689, 28308, 33745, 35233, 35619, 35627, 36019, 36067, 36245, 39143, 41823, 42303, 42793, 43895, 44309, 44453, 45271, 45457, 46797, 46853]
+          ports: &20 [12219, 18607, 22009, 24026, 33845, 33861, 34133, 36677, 37095, 40021, 40035, 40725, 41179, 41693, 42031, 42605, 43525, 45153, 45461, 45813, 46309, 46819]
           delay_queues: []
           has_unread_keys: false
       - plan: &34 {order: [B, A], pauses: [], swaps_workers: false}
@@ -121,7 +121,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798686865.2861438, length: 0.33217954635620117}
+          clock: {start: 1798745603.4769113, length: 0.25835204124450684}
           changes: *15
           calls: []
           violation: null
@@ -144,7 +144,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798686865.7065163, length: 0.29973578453063965}
+              clock: {start: 1798745603.8075194, length: 0.2376236915588379}
               changes: *15
               calls: []
               violation: null
@@ -178,7 +178,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798686866.0818102, length: 0.3903524875640869}
+          clock: {start: 1798745604.088381, length: 0.323840856552124}
           changes: *33
           calls: []
           violation: null
@@ -201,7 +201,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798686866.5607564, length: 0.4620480537414551}
+          clock: {start: 1798745604.4634123, length: 0.34748196601867676}
           changes: *33
           calls: []
           violation: null
@@ -224,7 +224,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798686867.0863512, length: 0.5009016990661621}
+              clock: {start: 1798745604.8875306, length: 0.34067797660827637}
               changes: *33
               calls: []
               violation: null
@@ -257,7 +257,7 @@ Checked:
         endings: {A: *14, B: &72 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798686868.507674, length: 0.2552671432495117}
+          clock: {start: 1798745606.4533224, length: 0.29143285751342773}
           changes: *33
           calls: []
           violation: null
@@ -280,7 +280,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798686868.840086, length: 0.4559450149536133}
+          clock: {start: 1798745605.8130388, length: 0.5197048187255859}
           changes: *33
           calls: []
           violation: null
@@ -307,7 +307,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798686869.4326494, length: 0.4897007942199707}
+              clock: {start: 1798745606.8278499, length: 0.18235325813293457}
               changes: *33
               calls: []
               violation: null
@@ -337,7 +337,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798686870.045603, length: 0.2852938175201416}
+              clock: {start: 1798745607.0921366, length: 0.4162900447845459}
               changes: *33
               calls: []
               violation: null
@@ -371,7 +371,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798686870.6305134, length: 0.3864402770996094}
+          clock: {start: 1798745607.8620808, length: 0.21341967582702637}
           changes: &76
           - *64
           - *65
@@ -396,7 +396,7 @@ Checked:
         endings: {A: *72, B: *14}
         logs: {}
         state:
-          clock: {start: 1798686871.1344864, length: 0.52099609375}
+          clock: {start: 1798745607.555804, length: 0.27140283584594727}
           changes: [*65, *66]
           calls: []
           violation: null
@@ -418,7 +418,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798686872.1405873, length: 0.4523334503173828}
+            clock: {start: 1798745608.4268432, length: 0.24841690063476562}
             changes: *76
             calls: []
             violation: null
@@ -438,7 +438,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798686873.4129295, length: 0.27851104736328125}
+            clock: {start: 1798745609.4070292, length: 0.33004283905029297}
             changes: *76
             calls: []
             violation: null
@@ -463,7 +463,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798686871.7134037, length: 0.35019445419311523}
+              clock: {start: 1798745608.1226466, length: 0.24617338180541992}
               changes: &85
               - *82
               - *64
@@ -488,7 +488,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798686872.7091563, length: 0.2846488952636719}
+              clock: {start: 1798745608.7478752, length: 0.23902535438537598}
               changes: *85
               calls: []
               violation: null
@@ -507,7 +507,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798686873.05288, length: 0.28126025199890137}
+              clock: {start: 1798745609.020369, length: 0.3650968074798584}
               changes: *85
               calls: []
               violation: null
@@ -519,6 +519,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *11, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*38], swaps_workers: false}
@@ -535,7 +536,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798686873.792906, length: 0.3490424156188965}
+              clock: {start: 1798745609.8468986, length: 0.1999826431274414}
               changes: *85
               calls: []
               violation: null
@@ -555,7 +556,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*11, [{file: server.py, line: 18, function: one, is_package: false}, &91 {file: server.py, line: 53, function: shelve, is_package: false}, &90 {file: server.py, line: 95, function: do_POST, is_package: false}]], [*12, [&92 {file: server.py, line: 55, function: shelve, is_package: false}, *90]]]
+          traces: [[*11, [{file: server.py, line: 18, function: one, is_package: false}, &91 {file: server.py, line: 54, function: shelve, is_package: false}, &90 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*12, [&92 {file: server.py, line: 56, function: shelve, is_package: false}, *90]]]
           naming_table: [[3721272838, *91], [875268855, *92]]
         fix: Untried
   unchecked: []

@@ -1,7 +1,7 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
+    tables: [books, counters, invoices, loans, session, shelves, users]
     indirect: [ensure_invoice]
     routines: [ensure_invoice]
     committing: []
@@ -9,15 +9,15 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /double], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /double], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/double"
-    headers: [[host, !bytes "127.0.0.1:21847"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:24902"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -76,7 +76,7 @@ Checked:
         endings: &18 {A: &9 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *9}
         logs: {}
         state:
-          clock: {start: 1798711486.6380472, length: 0.08832120895385742}
+          clock: {start: 1798745659.810054, length: 0.1987764835357666}
           changes: &19
           - *10
           - table: *1
@@ -86,7 +86,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [21263, 25026, 25051, 27722, 32851, 33181, 33827, 36327, 36561, 36591, 37073, 37857, 39585, 39589, 40401, 43317, 44823, 45045, 45395, 45467, 46651, 46779]
+          ports: &20 [13718, 17225, 19244, 28838, 33455, 33703, 33731, 36401, 37655, 38051, 39663, 40891, 40987, 41229, 44151, 44585, 45151, 45217, 45459, 45661, 46055, 46653]
           delay_queues: []
           has_unread_keys: false
       - plan: &21 {order: [B, A], pauses: [], swaps_workers: false}
@@ -103,7 +103,7 @@ Checked:
         endings: *18
         logs: {}
         state:
-          clock: {start: 1798711486.736002, length: 0.08966422080993652}
+          clock: {start: 1798745660.0449584, length: 0.21580266952514648}
           changes: *19
           calls: []
           violation: null
@@ -125,7 +125,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798711486.9745784, length: 0.11909222602844238}
+            clock: {start: 1798745660.57105, length: 0.2736060619354248}
             changes: *19
             calls: []
             violation: null
@@ -145,7 +145,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798711487.1096904, length: 0.09914159774780273}
+            clock: {start: 1798745660.866011, length: 0.2935373783111572}
             changes: *19
             calls: []
             violation: null
@@ -165,7 +165,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798711487.9254766, length: 0.07964968681335449}
+            clock: {start: 1798745661.7546208, length: 0.28688597679138184}
             changes: *19
             calls: []
             violation: null
@@ -190,7 +190,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798711486.8376553, length: 0.12279033660888672}
+              clock: {start: 1798745660.3290021, length: 0.2163858413696289}
               changes: *32
               calls: []
               violation: null
@@ -211,7 +211,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798711487.2335482, length: 0.09652924537658691}
+              clock: {start: 1798745661.201405, length: 0.1843409538269043}
               changes: *32
               calls: []
               violation: null
@@ -230,7 +230,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798711487.3421082, length: 0.16078448295593262}
+              clock: {start: 1798745661.4369702, length: 0.2836475372314453}
               changes: *32
               calls: []
               violation: null
@@ -242,13 +242,14 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *6, unaffected: []}]}
     follow_ups:
     - - race
       - 1
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*6, [{file: server.py, line: 18, function: one, is_package: false}, &38 {file: server.py, line: 210, function: double, is_package: false}, &37 {file: server.py, line: 220, function: do_POST, is_package: false}]], [*7, [&39 {file: server.py, line: 211, function: double, is_package: false}, *37]]]
+          traces: [[*6, [{file: server.py, line: 18, function: one, is_package: false}, &38 {file: server.py, line: 210, function: double, is_package: false}, &37 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*7, [&39 {file: server.py, line: 211, function: double, is_package: false}, *37]]]
           naming_table: [[1002822693, *38], [2489127803, *39]]
         fix: Untried
   unchecked: []

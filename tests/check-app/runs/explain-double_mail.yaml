@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /send], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /send], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/send"
-    headers: [[host, !bytes "127.0.0.1:14121"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:27881"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -84,13 +84,13 @@ Checked:
         endings: &26 {A: &15 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *15}
         logs: {}
         state:
-          clock: {start: 1798688179.536668, length: 0.28489160537719727}
+          clock: {start: 1798745592.8255775, length: 0.28202319145202637}
           changes: *16
           calls: &27 [&46 {channel: Email, name: email, content: {to: b@example.test, subject: Hello, body: Hello.}, query: "", idempotency_key: null, response: [250, ""]}]
           violation: null
           keys: []
           expired_keys: []
-          ports: &28 [13402, 13700, 23983, 29375, 32957, 32997, 34631, 35217, 36327, 36497, 37287, 37699, 38073, 38333, 39899, 41079, 41535, 44637, 45433, 45571, 45783, 46447]
+          ports: &28 [13684, 14408, 18191, 18199, 33499, 34921, 35025, 35619, 35849, 36671, 37105, 37281, 37599, 37601, 38711, 39841, 42029, 42169, 44729, 45251, 45893, 46303]
           delay_queues: []
           has_unread_keys: false
       - plan: &29 {order: [B, A], pauses: [], swaps_workers: false}
@@ -115,7 +115,7 @@ Checked:
         endings: *26
         logs: {}
         state:
-          clock: {start: 1798688179.8619754, length: 0.32769203186035156}
+          clock: {start: 1798745593.1437535, length: 0.46048760414123535}
           changes: *16
           calls: *27
           violation: null
@@ -137,7 +137,7 @@ Checked:
           endings: *26
           logs: {}
           state:
-            clock: {start: 1798688180.641358, length: 0.19644832611083984}
+            clock: {start: 1798745594.239775, length: 0.4086456298828125}
             changes: *16
             calls: *27
             violation: null
@@ -157,27 +157,7 @@ Checked:
           endings: *26
           logs: {}
           state:
-            clock: {start: 1798688180.8852484, length: 0.51357102394104}
-            changes: *16
-            calls: *27
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *28
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *34
-          fault: null
-          steps: *35
-          events: *36
-          trace: *37
-          reached: 0
-          exchanges: *38
-          endings: *26
-          logs: {}
-          state:
-            clock: {start: 1798688182.3650723, length: 0.40455126762390137}
+            clock: {start: 1798745594.6915078, length: 0.3072195053100586}
             changes: *16
             calls: *27
             violation: null
@@ -218,7 +198,7 @@ Checked:
             endings: *26
             logs: {}
             state:
-              clock: {start: 1798688180.2580998, length: 0.3595845699310303}
+              clock: {start: 1798745593.6423037, length: 0.5545334815979004}
               changes: *16
               calls: &51 [*46, *46]
               violation: null
@@ -239,26 +219,7 @@ Checked:
             endings: *26
             logs: {}
             state:
-              clock: {start: 1798688181.4958026, length: 0.5785677433013916}
-              changes: *16
-              calls: *51
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *28
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *47
-            fault: null
-            steps: *48
-            events: *49
-            trace: *50
-            reached: 1
-            exchanges: *38
-            endings: *26
-            logs: {}
-            state:
-              clock: {start: 1798688182.110769, length: 0.21432733535766602}
+              clock: {start: 1798745595.063226, length: 0.5855565071105957}
               changes: *16
               calls: *51
               violation: null
@@ -270,6 +231,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *9, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*13], swaps_workers: false}
@@ -300,7 +262,7 @@ Checked:
             endings: *26
             logs: {}
             state:
-              clock: {start: 1798688182.887019, length: 0.5187821388244629}
+              clock: {start: 1798745596.1460176, length: 0.6425411701202393}
               changes: *16
               calls: *51
               violation: null
@@ -320,7 +282,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*24, [&62 {file: server.py, line: 31, function: send, is_package: false}, &61 {file: server.py, line: 96, function: do_POST, is_package: false}]], [*42, [{file: server.py, line: 33, function: send, is_package: false}, *61]]]
+          traces: [[*9, [&62 {file: server.py, line: 31, function: send, is_package: false}, &61 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*10, [{file: server.py, line: 33, function: send, is_package: false}, *61]]]
           naming_table: [[2447748379, *62]]
         fix: Untried
   unchecked: []

@@ -1,17 +1,17 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
   recording:
     requests: 5
@@ -20,6 +20,7 @@ Checked:
     filtered: 0
     checked: ['POST /graphql like [deletes invoices]', POST /graphql like, POST /graphql touch, POST /graphql invoice, POST /graphql register]
     left_out: []
+    expired: []
     invalid_pairs: 0
     unreached_pairs: 0
     background_tables: []
@@ -27,7 +28,7 @@ Checked:
   requests:
   - method: POST
     uri: "/graphql"
-    headers: &2 [[host, !bytes "127.0.0.1:16563"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 48]], &9 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:15302"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 48]], &9 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes "{\"query\": \"mutation { like }\"}"
     is_partner: false
     has_job: false
@@ -107,7 +108,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:16563"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 49]], *9]
+    headers: [[host, !bytes "127.0.0.1:15302"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 49]], *9]
     body: !bytes "{\"query\": \"mutation { touch }\"}"
     is_partner: false
     has_job: false
@@ -117,18 +118,18 @@ Checked:
       plan: *3
       fault: null
       steps:
-      - &88 {slot: A, statement: &90 {Sql: [[SELECT touched FROM counters WHERE name = 'likes', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &94 {Rows: {columns: [touched], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &89 {slot: A, statement: &95 {Sql: [[UPDATE counters SET touched = $1 WHERE name = 'likes', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &89 {slot: A, statement: &91 {Sql: [[SELECT touched FROM counters WHERE name = 'likes', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &95 {Rows: {columns: [touched], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &90 {slot: A, statement: &96 {Sql: [[UPDATE counters SET touched = $1 WHERE name = 'likes', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
-      trace: [[{id: &91 {actor: A, label: 2323093942, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &92 {actor: A, label: 3274301023, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
+      trace: [[{id: &92 {actor: A, label: 2323093942, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &93 {actor: A, label: 3274301023, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
       reached: 0
       exchanges: *8
       endings: {}
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes: &106
-        - &93
+        changes: &107
+        - &94
           table: *1
           row: [likes, "2", "0"]
           count: -1
@@ -145,7 +146,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:16563"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 51]], *9]
+    headers: [[host, !bytes "127.0.0.1:15302"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 51]], *9]
     body: !bytes "{\"query\": \"mutation { invoice }\"}"
     is_partner: false
     has_job: false
@@ -155,19 +156,19 @@ Checked:
       plan: *3
       fault: null
       steps:
-      - &113 {slot: A, statement: &117 {Sql: [[SELECT 1 FROM invoices WHERE order_id = 1, []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &10 {Rows: {columns: ["?column?"], first: [], count: 0}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &114 {slot: A, statement: &125 {Sql: [['SELECT coalesce(max(number), 0) + 1 FROM invoices', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &118 {Rows: {columns: ["?column?"], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &115 {slot: A, statement: &126 {Sql: [['INSERT INTO invoices (order_id, number) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &116 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &114 {slot: A, statement: &118 {Sql: [[SELECT 1 FROM invoices WHERE order_id = 1, []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &10 {Rows: {columns: ["?column?"], first: [], count: 0}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &115 {slot: A, statement: &126 {Sql: [['SELECT coalesce(max(number), 0) + 1 FROM invoices', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &119 {Rows: {columns: ["?column?"], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &116 {slot: A, statement: &127 {Sql: [['INSERT INTO invoices (order_id, number) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &117 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
-      trace: [[{id: &119 {actor: A, label: 2335947811, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &120 {actor: A, label: 4210345266, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: &121 {actor: A, label: 3199504364, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: &122 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
+      trace: [[{id: &120 {actor: A, label: 2335947811, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &121 {actor: A, label: 4210345266, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: &122 {actor: A, label: 3199504364, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: &123 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
       reached: 0
-      exchanges: &11 [&123 {slot: A, request: POST /graphql, status: 201, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}]
+      exchanges: &11 [&124 {slot: A, request: POST /graphql, status: 201, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}]
       endings: {}
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes: [{table: &124 {name: invoices, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: order_id, is_key: false, data_type: "", is_generated: false}, {name: number, is_key: false, data_type: "", is_generated: false}], quoted: public.invoices, is_view: false}, row: ["1", "1", "1"], count: 1}]
+        changes: [{table: &125 {name: invoices, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: order_id, is_key: false, data_type: "", is_generated: false}, {name: number, is_key: false, data_type: "", is_generated: false}], quoted: public.invoices, is_view: false}, row: ["1", "1", "1"], count: 1}]
         calls: []
         violation: null
         keys: []
@@ -177,7 +178,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:16563"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], *9]
+    headers: [[host, !bytes "127.0.0.1:15302"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], *9]
     body: !bytes "{\"query\": \"mutation { register }\"}"
     is_partner: false
     has_job: false
@@ -231,7 +232,7 @@ Checked:
         endings: &32 {A: &22 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *22}
         logs: {}
         state:
-          clock: {start: 1798687476.8722115, length: 0.2749321460723877}
+          clock: {start: 1798745686.5037704, length: 0.32151103019714355}
           changes: &33
           - *23
           - *24
@@ -239,7 +240,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &34 [14539, 22952, 23839, 23934, 33025, 33785, 35239, 35345, 35463, 35841, 36247, 38117, 39211, 39243, 41303, 41925, 42163, 43805, 44873, 45997, 46151, 46343]
+          ports: &34 [17642, 22164, 26562, 26985, 33075, 33553, 34929, 35689, 35753, 36147, 37281, 37309, 38379, 39097, 39805, 40095, 40745, 42129, 42733, 43509, 44123, 45273]
           delay_queues: []
           has_unread_keys: false
       - plan: &35 {order: [B, A], pauses: [], swaps_workers: false}
@@ -262,7 +263,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687477.179436, length: 0.3053717613220215}
+          clock: {start: 1798745686.885866, length: 0.3011963367462158}
           changes: *33
           calls: []
           violation: null
@@ -284,7 +285,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687478.0202575, length: 0.3654670715332031}
+            clock: {start: 1798745687.6185107, length: 0.3483264446258545}
             changes: *33
             calls: []
             violation: null
@@ -304,7 +305,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687478.4744782, length: 0.33054375648498535}
+            clock: {start: 1798745688.023681, length: 0.39208555221557617}
             changes: *33
             calls: []
             violation: null
@@ -337,7 +338,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687477.548131, length: 0.42151641845703125}
+              clock: {start: 1798745687.2534194, length: 0.3197362422943115}
               changes: *47
               calls: []
               violation: null
@@ -358,7 +359,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687478.9331253, length: 0.4374845027923584}
+              clock: {start: 1798745688.5223286, length: 0.38037109375}
               changes: *47
               calls: []
               violation: null
@@ -370,6 +371,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - &86 {Window: [[race, 1], {opener: *18, unaffected: []}]}
       - Schedule:
           run:
             plan: &199 {order: [A, B], pauses: [*20], swaps_workers: false}
@@ -387,7 +389,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687479.4676352, length: 0.35850071907043457}
+              clock: {start: 1798745688.989073, length: 0.30806732177734375}
               changes: *33
               calls: []
               violation: null
@@ -401,17 +403,17 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: &86
+    follow_ups: &87
     - - race
       - 1
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*18, [&110 {file: server.py, line: 18, function: one, is_package: false}, &57 {file: server.py, line: 78, function: like, is_package: false}, &56 {file: server.py, line: 96, function: do_POST, is_package: false}]], [*19, [&58 {file: server.py, line: 79, function: like, is_package: false}, *56]]]
+          traces: [[*18, [&111 {file: server.py, line: 18, function: one, is_package: false}, &57 {file: server.py, line: 78, function: like, is_package: false}, &56 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*19, [&58 {file: server.py, line: 79, function: like, is_package: false}, *56]]]
           naming_table: [[1425953286, *57], [2480167815, *58]]
         fix: Untried
   - operations: [[POST /graphql like, POST /graphql like], false]
-    progress: &87 {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    progress: &88 {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
@@ -429,7 +431,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687479.936694, length: 0.34969210624694824}
+          clock: {start: 1798745689.3947847, length: 0.36490797996520996}
           changes: &70
           - *63
           - table: *1
@@ -456,7 +458,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687480.3378358, length: 0.24267315864562988}
+          clock: {start: 1798745689.8107102, length: 0.3262932300567627}
           changes: *70
           calls: []
           violation: null
@@ -478,7 +480,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687480.923013, length: 0.29642271995544434}
+            clock: {start: 1798745690.6044505, length: 0.3426544666290283}
             changes: *70
             calls: []
             violation: null
@@ -498,27 +500,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687481.2742977, length: 0.19083118438720703}
-            changes: *70
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *34
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *40
-          fault: null
-          steps: *74
-          events: *75
-          trace: *76
-          reached: 0
-          exchanges: *44
-          endings: *32
-          logs: {}
-          state:
-            clock: {start: 1798687482.096211, length: 0.29847192764282227}
+            clock: {start: 1798745691.0278494, length: 0.36807870864868164}
             changes: *70
             calls: []
             violation: null
@@ -543,7 +525,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687480.6306016, length: 0.266857385635376}
+              clock: {start: 1798745690.2215533, length: 0.3203136920928955}
               changes: *82
               calls: []
               violation: null
@@ -564,26 +546,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687481.5097926, length: 0.24369454383850098}
-              changes: *82
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *34
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *48
-            fault: null
-            steps: *83
-            events: *84
-            trace: *85
-            reached: 1
-            exchanges: *44
-            endings: *32
-            logs: {}
-            state:
-              clock: {start: 1798687481.7975824, length: 0.25574445724487305}
+              clock: {start: 1798745691.4560466, length: 0.28301024436950684}
               changes: *82
               calls: []
               violation: null
@@ -595,29 +558,30 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: *86
+      - *86
+    follow_ups: *87
   - operations: [[POST /graphql touch, POST /graphql touch], false]
-    progress: *87
+    progress: *88
     background_tables: []
     evidence:
       serial:
       - plan: *40
         fault: null
-        steps: &103
-        - *88
+        steps: &104
         - *89
-        - {slot: B, statement: *90, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &96 {Rows: {columns: [touched], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: &97 {Sql: [[UPDATE counters SET touched = $1 WHERE name = 'likes', ["2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *90
+        - {slot: B, statement: *91, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &97 {Rows: {columns: [touched], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: &98 {Sql: [[UPDATE counters SET touched = $1 WHERE name = 'likes', ["2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *75
-        trace: &104 [&105 [{id: *91, position: 0, pauses_before: 0, is_uncontended: false}, 0], &214 [{id: *92, position: 0, pauses_before: 0, is_uncontended: false}, 1], &248 [&228 {id: &98 {actor: B, label: 2323093942, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], &249 [&229 {id: &99 {actor: B, label: 3274301023, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        trace: &105 [&106 [{id: *92, position: 0, pauses_before: 0, is_uncontended: false}, 0], &214 [{id: *93, position: 0, pauses_before: 0, is_uncontended: false}, 1], &248 [&228 {id: &99 {actor: B, label: 2323093942, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], &249 [&229 {id: &100 {actor: B, label: 3274301023, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: *44
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687482.525088, length: 0.315826416015625}
-          changes: &100
-          - *93
+          clock: {start: 1798745691.8518734, length: 0.2227482795715332}
+          changes: &101
+          - *94
           - table: *1
             row: [likes, "2", "2"]
             count: 1
@@ -630,20 +594,20 @@ Checked:
           has_unread_keys: false
       - plan: *35
         fault: null
-        steps: &101
-        - &230 {slot: B, statement: *90, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *94, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &231 {slot: B, statement: *95, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *90, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *96, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *97, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &102
+        - &230 {slot: B, statement: *91, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *95, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &231 {slot: B, statement: *96, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *91, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *97, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *98, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *72
-        trace: &102 [&235 [{id: *98, position: 0, pauses_before: 0, is_uncontended: false}, 0], &236 [{id: *99, position: 0, pauses_before: 0, is_uncontended: false}, 1], &217 [{id: *91, position: 1, pauses_before: 0, is_uncontended: true}, 2], &218 [{id: *92, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        trace: &103 [&235 [{id: *99, position: 0, pauses_before: 0, is_uncontended: false}, 0], &236 [{id: *100, position: 0, pauses_before: 0, is_uncontended: false}, 1], &217 [{id: *92, position: 1, pauses_before: 0, is_uncontended: true}, 2], &218 [{id: *93, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: *39
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687482.9042802, length: 0.32125163078308105}
-          changes: *100
+          clock: {start: 1798745692.1063743, length: 0.33849573135375977}
+          changes: *101
           calls: []
           violation: null
           keys: []
@@ -656,16 +620,16 @@ Checked:
       - Reference:
           plan: *35
           fault: null
-          steps: *101
+          steps: *102
           events: *72
-          trace: *102
+          trace: *103
           reached: 0
           exchanges: *39
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687483.704907, length: 0.3659071922302246}
-            changes: *100
+            clock: {start: 1798745692.9262745, length: 0.2957587242126465}
+            changes: *101
             calls: []
             violation: null
             keys: []
@@ -676,16 +640,16 @@ Checked:
       - Reference:
           plan: *40
           fault: null
-          steps: *103
+          steps: *104
           events: *75
-          trace: *104
+          trace: *105
           reached: 0
           exchanges: *44
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687484.1441643, length: 0.39984703063964844}
-            changes: *100
+            clock: {start: 1798745693.2939048, length: 0.21790409088134766}
+            changes: *101
             calls: []
             violation: null
             keys: []
@@ -695,22 +659,22 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &107 {order: [A, B], pauses: [*92], swaps_workers: false}
+            plan: &108 {order: [A, B], pauses: [*93], swaps_workers: false}
             fault: null
-            steps: &108
-            - *88
+            steps: &109
             - *89
-            - &225 {slot: B, statement: *90, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *94, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &226 {slot: B, statement: *95, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *90
+            - &225 {slot: B, statement: *91, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *95, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &226 {slot: B, statement: *96, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: *84
-            trace: &109 [*105, &240 [{id: *98, position: 1, pauses_before: 1, is_uncontended: false}, 2], &241 [{id: *99, position: 1, pauses_before: 1, is_uncontended: false}, 3], &221 [{id: *92, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            trace: &110 [*106, &240 [{id: *99, position: 1, pauses_before: 1, is_uncontended: false}, 2], &241 [{id: *100, position: 1, pauses_before: 1, is_uncontended: false}, 3], &221 [{id: *93, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
             reached: 1
             exchanges: *44
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687483.3110561, length: 0.3262441158294678}
-              changes: *106
+              clock: {start: 1798745692.5531094, length: 0.3010835647583008}
+              changes: *107
               calls: []
               violation: null
               keys: []
@@ -720,18 +684,18 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *107
+          - plan: *108
             fault: null
-            steps: *108
+            steps: *109
             events: *84
-            trace: *109
+            trace: *110
             reached: 1
             exchanges: *44
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687484.6031702, length: 0.3262495994567871}
-              changes: *106
+              clock: {start: 1798745693.631792, length: 0.3452792167663574}
+              changes: *107
               calls: []
               violation: null
               keys: []
@@ -742,14 +706,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *92, unaffected: []}]}
     follow_ups:
     - - race
       - 1
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*91, [*110, &111 {file: server.py, line: 86, function: touch, is_package: false}, *56]], [*92, [&112 {file: server.py, line: 87, function: touch, is_package: false}, *56]]]
-          naming_table: [[2323093942, *111], [3274301023, *112]]
+          traces: [[*92, [*111, &112 {file: server.py, line: 86, function: touch, is_package: false}, *56]], [*93, [&113 {file: server.py, line: 87, function: touch, is_package: false}, *56]]]
+          naming_table: [[2323093942, *112], [3274301023, *113]]
         fix: Untried
   - operations: [[POST /graphql invoice, POST /graphql invoice], false]
     progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [0, 8]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
@@ -758,28 +723,28 @@ Checked:
       serial:
       - plan: *40
         fault: null
-        steps: &130
-        - *113
+        steps: &131
         - *114
         - *115
         - *116
-        - {slot: B, statement: *117, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *118, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &135 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &131 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &132
-        - &136 [{id: *119, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &137 [{id: *120, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &152 [{id: *121, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [{id: *122, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: &127 {actor: B, label: 2335947811, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: &128 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - *117
+        - {slot: B, statement: *118, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *119, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &136 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &132 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &133
+        - &137 [{id: *120, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &138 [{id: *121, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &153 [{id: *122, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *123, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: &128 {actor: B, label: 2335947811, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: &129 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &133 [*123, {slot: B, request: POST /graphql, status: 400, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}]
-        endings: &134 {A: *22, B: &129 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
+        exchanges: &134 [*124, {slot: B, request: POST /graphql, status: 400, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}]
+        endings: &135 {A: *22, B: &130 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798687485.0375316, length: 0.3140265941619873}
-          changes: [{table: *124, row: ["3", "1", "1"], count: 1}]
+          clock: {start: 1798745694.0636516, length: 0.2326066493988037}
+          changes: [{table: *125, row: ["3", "1", "1"], count: 1}]
           calls: []
           violation: null
           keys: []
@@ -789,28 +754,28 @@ Checked:
           has_unread_keys: false
       - plan: *35
         fault: null
-        steps: &162
-        - {slot: B, statement: *117, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *125, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *118, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *126, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &163
+        - {slot: B, statement: *118, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *126, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *119, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *127, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *117, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *118, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *118, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *119, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &163 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace: &164
-        - [{id: *127, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [{id: &138 {actor: B, label: 4210345266, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [{id: &139 {actor: B, label: 3199504364, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [{id: *128, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: *119, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *122, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        events: &164 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &165
+        - [{id: *128, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [{id: &139 {actor: B, label: 4210345266, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [{id: &140 {actor: B, label: 3199504364, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *129, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *120, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *123, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &165 [&140 {slot: B, request: POST /graphql, status: 201, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}, {slot: A, request: POST /graphql, status: 400, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}]
-        endings: &166 {A: *129, B: *22}
+        exchanges: &166 [&141 {slot: B, request: POST /graphql, status: 201, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}, {slot: A, request: POST /graphql, status: 400, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}]
+        endings: &167 {A: *130, B: *22}
         logs: {}
         state:
-          clock: {start: 1798687485.4099896, length: 0.1944742202758789}
-          changes: [{table: *124, row: ["4", "1", "1"], count: 1}]
+          clock: {start: 1798745694.3476326, length: 0.35588836669921875}
+          changes: [{table: *125, row: ["4", "1", "1"], count: 1}]
           calls: []
           violation: null
           keys: []
@@ -823,16 +788,16 @@ Checked:
       - Reference:
           plan: *40
           fault: null
-          steps: *130
-          events: *131
-          trace: *132
+          steps: *131
+          events: *132
+          trace: *133
           reached: 0
-          exchanges: *133
-          endings: *134
+          exchanges: *134
+          endings: *135
           logs: {}
           state:
-            clock: {start: 1798687486.042235, length: 0.23942041397094727}
-            changes: [{table: *124, row: ["8", "1", "1"], count: 1}]
+            clock: {start: 1798745695.3107884, length: 0.34914684295654297}
+            changes: [{table: *125, row: ["8", "1", "1"], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -843,16 +808,16 @@ Checked:
       - Reference:
           plan: *40
           fault: null
-          steps: *130
-          events: *131
-          trace: *132
+          steps: *131
+          events: *132
+          trace: *133
           reached: 0
-          exchanges: *133
-          endings: *134
+          exchanges: *134
+          endings: *135
           logs: {}
           state:
-            clock: {start: 1798687486.9917696, length: 0.290210485458374}
-            changes: [{table: *124, row: ["15", "1", "1"], count: 1}]
+            clock: {start: 1798745696.6457906, length: 0.283602237701416}
+            changes: [{table: *125, row: ["15", "1", "1"], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -862,44 +827,44 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &141 {order: [A, B], pauses: [*121], swaps_workers: false}
+            plan: &142 {order: [A, B], pauses: [*122], swaps_workers: false}
             fault: null
-            steps: &142
-            - *113
+            steps: &143
             - *114
-            - {slot: A, statement: *126, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &148 {Error: {message: duplicate key value violates unique constraint "invoices_number_key", conflict: Constraint}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &146 {slot: B, statement: *117, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &147 {slot: B, statement: *125, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *118, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &158 {slot: B, statement: *126, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *135
-            - {slot: A, statement: &149 {Sql: [[ROLLBACK TO "_pg3_2", []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &157 {slot: A, statement: *125, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &150 {Rows: {columns: ["?column?"], first: ["2"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &159 {slot: A, statement: &151 {Sql: [['INSERT INTO invoices (order_id, number) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *116
-            events: &143 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 2}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: A}]
-            trace: &144
+            - *115
+            - {slot: A, statement: *127, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &149 {Error: {message: duplicate key value violates unique constraint "invoices_number_key", conflict: Constraint}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &147 {slot: B, statement: *118, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &148 {slot: B, statement: *126, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *119, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &159 {slot: B, statement: *127, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *136
+            - {slot: A, statement: &150 {Sql: [[ROLLBACK TO "_pg3_2", []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &158 {slot: A, statement: *126, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &151 {Rows: {columns: ["?column?"], first: ["2"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &160 {slot: A, statement: &152 {Sql: [['INSERT INTO invoices (order_id, number) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *117
+            events: &144 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 2}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: A}]
+            trace: &145
             - *137
-            - [&153 {id: *127, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&154 {id: *138, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [&155 {id: *139, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [&160 {id: *128, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [&161 {id: *121, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - *138
+            - [&154 {id: *128, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&155 {id: *139, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&156 {id: *140, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&161 {id: *129, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [&162 {id: *122, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             - [{id: {actor: A, label: 2485412619, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             - [{id: {actor: A, label: 4210345266, occurrence: 1}, position: 0, pauses_before: 1, is_uncontended: true}, 8]
             - [{id: {actor: A, label: 3199504364, occurrence: 1}, position: 0, pauses_before: 1, is_uncontended: true}, 9]
-            - [&156 {id: *122, position: 0, pauses_before: 1, is_uncontended: true}, 10]
+            - [&157 {id: *123, position: 0, pauses_before: 1, is_uncontended: true}, 10]
             reached: 1
-            exchanges: &145 [*123, *140]
+            exchanges: &146 [*124, *141]
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687485.6306949, length: 0.3686978816986084}
+              clock: {start: 1798745694.7632797, length: 0.4703648090362549}
               changes:
-              - table: *124
+              - table: *125
                 row: ["5", "1", "1"]
                 count: 1
-              - table: *124
+              - table: *125
                 row: ["7", "1", "2"]
                 count: 1
               calls: []
@@ -911,22 +876,22 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *141
+          - plan: *142
             fault: null
-            steps: *142
-            events: *143
-            trace: *144
+            steps: *143
+            events: *144
+            trace: *145
             reached: 1
-            exchanges: *145
+            exchanges: *146
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687486.3343494, length: 0.3019137382507324}
+              clock: {start: 1798745695.7387788, length: 0.49207425117492676}
               changes:
-              - table: *124
+              - table: *125
                 row: ["11", "1", "2"]
                 count: 1
-              - table: *124
+              - table: *125
                 row: ["9", "1", "1"]
                 count: 1
               calls: []
@@ -936,22 +901,22 @@ Checked:
               ports: *34
               delay_queues: []
               has_unread_keys: false
-          - plan: *141
+          - plan: *142
             fault: null
-            steps: *142
-            events: *143
-            trace: *144
+            steps: *143
+            events: *144
+            trace: *145
             reached: 1
-            exchanges: *145
+            exchanges: *146
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687486.6726387, length: 0.27737975120544434}
+              clock: {start: 1798745696.2876482, length: 0.34064745903015137}
               changes:
-              - table: *124
+              - table: *125
                 row: ["12", "1", "1"]
                 count: 1
-              - table: *124
+              - table: *125
                 row: ["14", "1", "2"]
                 count: 1
               calls: []
@@ -964,47 +929,48 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *120, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*122], swaps_workers: false}
+            plan: {order: [A, B], pauses: [*123], swaps_workers: false}
             fault: null
             steps:
-            - *113
             - *114
             - *115
             - *116
-            - *146
+            - *117
             - *147
-            - {slot: B, statement: *126, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *148, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *149, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *125, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *150, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *151, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *135
+            - *148
+            - {slot: B, statement: *127, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *149, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *150, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *126, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *151, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *152, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *136
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Answered: 5}, {Waited: 6}, {Answered: 3}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Ended: B}]
             trace:
-            - *136
             - *137
-            - *152
-            - [*153, 4]
-            - [*154, 5]
-            - [*155, 6]
-            - [*156, 3]
+            - *138
+            - *153
+            - [*154, 4]
+            - [*155, 5]
+            - [*156, 6]
+            - [*157, 3]
             - [{id: {actor: B, label: 2485412619, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 7]
             - [{id: {actor: B, label: 4210345266, occurrence: 1}, position: 1, pauses_before: 1, is_uncontended: true}, 8]
             - [{id: {actor: B, label: 3199504364, occurrence: 1}, position: 1, pauses_before: 1, is_uncontended: true}, 9]
-            - [{id: *128, position: 1, pauses_before: 1, is_uncontended: true}, 10]
+            - [{id: *129, position: 1, pauses_before: 1, is_uncontended: true}, 10]
             reached: 1
-            exchanges: *145
+            exchanges: *146
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687487.366108, length: 0.4079465866088867}
+              clock: {start: 1798745697.4728441, length: 0.45969557762145996}
               changes:
-              - table: *124
-                row: ["16", "1", "1"]
+              - table: *125
+                row: ["18", "1", "1"]
                 count: 1
-              - table: *124
-                row: ["18", "1", "2"]
+              - table: *125
+                row: ["20", "1", "2"]
                 count: 1
               calls: []
               violation: null
@@ -1020,39 +986,39 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*120], swaps_workers: false}
+            plan: {order: [A, B], pauses: [*121], swaps_workers: false}
             fault: null
             steps:
-            - *113
-            - *157
-            - *146
-            - *147
+            - *114
             - *158
-            - *135
+            - *147
+            - *148
             - *159
-            - *116
+            - *136
+            - *160
+            - *117
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
             trace:
-            - *136
-            - [*153, 2]
-            - [*154, 3]
-            - [*155, 4]
-            - [*160, 5]
-            - [{id: *120, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [*161, 6]
-            - [*156, 7]
+            - *137
+            - [*154, 2]
+            - [*155, 3]
+            - [*156, 4]
+            - [*161, 5]
+            - [{id: *121, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [*162, 6]
+            - [*157, 7]
             reached: 1
-            exchanges: *145
+            exchanges: *146
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687501.331053, length: 0.23630285263061523}
+              clock: {start: 1798745715.8769102, length: 0.3861098289489746}
               changes:
-              - table: *124
-                row: ["19", "1", "1"]
+              - table: *125
+                row: ["21", "1", "1"]
                 count: 1
-              - table: *124
-                row: ["20", "1", "2"]
+              - table: *125
+                row: ["22", "1", "2"]
                 count: 1
               calls: []
               violation: null
@@ -1069,16 +1035,16 @@ Checked:
       - Reference:
           plan: *35
           fault: null
-          steps: *162
-          events: *163
-          trace: *164
+          steps: *163
+          events: *164
+          trace: *165
           reached: 0
-          exchanges: *165
-          endings: *166
+          exchanges: *166
+          endings: *167
           logs: {}
           state:
-            clock: {start: 1798687507.1490686, length: 0.15394210815429688}
-            changes: [{table: *124, row: ["24", "1", "1"], count: 1}]
+            clock: {start: 1798745727.640571, length: 0.20001697540283203}
+            changes: [{table: *125, row: ["31", "1", "1"], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -1092,11 +1058,8 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces:
-          - [*119, [*110, &167 {file: server.py, line: 43, function: invoice, is_package: false}, *56]]
-          - [*120, [*110, &168 {file: server.py, line: 46, function: invoice, is_package: false}, *56]]
-          - [*121, [&169 {file: server.py, line: 48, function: invoice, is_package: false}, *56]]
-          naming_table: [[2335947811, *167], [4210345266, *168], [3199504364, *169]]
+          traces: [[*120, [*111, &168 {file: server.py, line: 43, function: invoice, is_package: false}, *56]], [*122, [&169 {file: server.py, line: 48, function: invoice, is_package: false}, *56]]]
+          naming_table: [[2335947811, *168], [3199504364, *169]]
         fix: {Tried: [{UniqueIndex: {table: invoices, columns: [order_id]}}, {Verified: {schedules: 3, errors: [Constraint]}}]}
   - operations: [[POST /graphql register, POST /graphql register], false]
     progress: {coverage: {run: [1, 1], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
@@ -1108,15 +1071,15 @@ Checked:
         steps: &187
         - *170
         - *171
-        - {slot: B, statement: *172, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *118, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *172, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *119, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &188 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
         trace: &189 [&181 [{id: *173, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *174, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &177 {actor: B, label: 3604419748, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
-        exchanges: *133
-        endings: *134
+        exchanges: *134
+        endings: *135
         logs: {}
         state:
-          clock: {start: 1798687487.8126, length: 0.20914769172668457}
+          clock: {start: 1798745698.0036523, length: 0.21470952033996582}
           changes: *175
           calls: []
           violation: null
@@ -1130,15 +1093,15 @@ Checked:
         steps: &178
         - {slot: B, statement: *172, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *176, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *172, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *118, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *172, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *119, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &179 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
         trace: &180 [[{id: *177, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &182 {actor: B, label: 1625834722, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *173, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
-        exchanges: *165
-        endings: *166
+        exchanges: *166
+        endings: *167
         logs: {}
         state:
-          clock: {start: 1798687488.059044, length: 0.28107738494873047}
+          clock: {start: 1798745698.2694318, length: 0.21164941787719727}
           changes: *175
           calls: []
           violation: null
@@ -1156,11 +1119,11 @@ Checked:
           events: *179
           trace: *180
           reached: 0
-          exchanges: *165
-          endings: *166
+          exchanges: *166
+          endings: *167
           logs: {}
           state:
-            clock: {start: 1798687488.9333804, length: 0.29289793968200684}
+            clock: {start: 1798745699.2003264, length: 0.3198659420013428}
             changes: *175
             calls: []
             violation: null
@@ -1181,12 +1144,12 @@ Checked:
             events: *84
             trace: &185 [*181, &192 [{id: *177, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *182, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *174, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
             reached: 1
-            exchanges: &186 [{slot: A, request: POST /graphql, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *140]
-            endings: *166
+            exchanges: &186 [{slot: A, request: POST /graphql, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *141]
+            endings: *167
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 51594)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 96, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 43316)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798687488.3882058, length: 0.46750974655151367}
+              clock: {start: 1798745698.534833, length: 0.6087419986724854}
               changes: *175
               calls: []
               violation: null
@@ -1204,11 +1167,11 @@ Checked:
             trace: *185
             reached: 1
             exchanges: *186
-            endings: *166
+            endings: *167
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 42522)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 96, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 43320)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798687489.2633903, length: 0.3610355854034424}
+              clock: {start: 1798745699.5599096, length: 0.4034724235534668}
               changes: *175
               calls: []
               violation: null
@@ -1220,6 +1183,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *173, unaffected: []}]}
       - Reference:
           plan: *40
           fault: null
@@ -1227,11 +1191,11 @@ Checked:
           events: *188
           trace: *189
           reached: 0
-          exchanges: *133
-          endings: *134
+          exchanges: *134
+          endings: *135
           logs: {}
           state:
-            clock: {start: 1798687490.1297097, length: 0.19444918632507324}
+            clock: {start: 1798745700.4750738, length: 0.30582618713378906}
             changes: *175
             calls: []
             violation: null
@@ -1252,12 +1216,12 @@ Checked:
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Ended: B}]
             trace: [*181, *192, [{id: *174, position: 0, pauses_before: 2, is_uncontended: false}, 1], [{id: *182, position: 1, pauses_before: 2, is_uncontended: true}, 3]]
             reached: 2
-            exchanges: [*123, {slot: B, request: POST /graphql, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}]
-            endings: *134
+            exchanges: [*124, {slot: B, request: POST /graphql, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}]
+            endings: *135
             logs:
-              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 39382)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 96, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 42212)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798687489.6595483, length: 0.4453892707824707}
+              clock: {start: 1798745700.0288157, length: 0.429490327835083}
               changes: *175
               calls: []
               violation: null
@@ -1277,7 +1241,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*173, [*110, &193 {file: server.py, line: 23, function: register, is_package: false}, *56]], [*174, [&194 {file: server.py, line: 25, function: register, is_package: false}, *56]]]
+          traces: [[*173, [*111, &193 {file: server.py, line: 23, function: register, is_package: false}, *56]], [*174, [&194 {file: server.py, line: 25, function: register, is_package: false}, *56]]]
           naming_table: [[3604419748, *193], [1625834722, *194]]
         fix: Untried
   - operations: [[POST /graphql like, 'POST /graphql like [deletes invoices]'], false]
@@ -1295,7 +1259,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687490.551661, length: 0.3058781623840332}
+          clock: {start: 1798745701.172987, length: 0.21918225288391113}
           changes: *70
           calls: []
           violation: null
@@ -1314,7 +1278,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687490.906724, length: 0.20274710655212402}
+          clock: {start: 1798745700.8732128, length: 0.251420259475708}
           changes: *70
           calls: []
           violation: null
@@ -1336,7 +1300,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687491.473579, length: 0.2643446922302246}
+            clock: {start: 1798745701.8121994, length: 0.3648569583892822}
             changes: *70
             calls: []
             violation: null
@@ -1356,7 +1320,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687491.7808912, length: 0.29346323013305664}
+            clock: {start: 1798745702.2486947, length: 0.2749311923980713}
             changes: *70
             calls: []
             violation: null
@@ -1376,7 +1340,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687492.688446, length: 0.29343366622924805}
+            clock: {start: 1798745703.5200593, length: 0.5783076286315918}
             changes: *70
             calls: []
             violation: null
@@ -1397,7 +1361,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687491.1564748, length: 0.28015923500061035}
+              clock: {start: 1798745701.4180033, length: 0.3348677158355713}
               changes: *82
               calls: []
               violation: null
@@ -1418,7 +1382,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687492.1367626, length: 0.23294448852539062}
+              clock: {start: 1798745702.6158376, length: 0.38890910148620605}
               changes: *82
               calls: []
               violation: null
@@ -1437,7 +1401,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687492.397616, length: 0.25780248641967773}
+              clock: {start: 1798745703.0671544, length: 0.3657658100128174}
               changes: *82
               calls: []
               violation: null
@@ -1449,6 +1413,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - *86
       - Schedule:
           run:
             plan: &202 {order: [B, A], pauses: [*30], swaps_workers: false}
@@ -1465,7 +1430,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687493.058017, length: 0.3197176456451416}
+              clock: {start: 1798745704.264912, length: 0.49289369583129883}
               changes: *82
               calls: []
               violation: null
@@ -1479,7 +1444,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: *86
+    follow_ups: *87
   - operations: [['POST /graphql like [deletes invoices]', POST /graphql like], false]
     progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 6]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
@@ -1495,7 +1460,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687493.5568073, length: 0.24122357368469238}
+          clock: {start: 1798745705.1446726, length: 0.3295454978942871}
           changes: *33
           calls: []
           violation: null
@@ -1514,7 +1479,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687493.8387718, length: 0.22526884078979492}
+          clock: {start: 1798745704.902723, length: 0.1959691047668457}
           changes: *33
           calls: []
           violation: null
@@ -1536,7 +1501,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687494.4773862, length: 0.3162848949432373}
+            clock: {start: 1798745705.9303882, length: 0.38642263412475586}
             changes: *33
             calls: []
             violation: null
@@ -1556,7 +1521,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687494.828767, length: 0.21870040893554688}
+            clock: {start: 1798745706.4105802, length: 0.4348785877227783}
             changes: *33
             calls: []
             violation: null
@@ -1576,7 +1541,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798687495.6414676, length: 0.24831151962280273}
+            clock: {start: 1798745707.7339327, length: 0.4005463123321533}
             changes: *33
             calls: []
             violation: null
@@ -1597,7 +1562,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687494.1027699, length: 0.2912774085998535}
+              clock: {start: 1798745705.5320876, length: 0.31424570083618164}
               changes: *47
               calls: []
               violation: null
@@ -1618,7 +1583,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687495.091291, length: 0.19530820846557617}
+              clock: {start: 1798745706.9882922, length: 0.3919646739959717}
               changes: *47
               calls: []
               violation: null
@@ -1637,7 +1602,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687495.3172312, length: 0.29992008209228516}
+              clock: {start: 1798745707.4287233, length: 0.25919270515441895}
               changes: *47
               calls: []
               violation: null
@@ -1649,6 +1614,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - *86
       - Schedule:
           run:
             plan: *199
@@ -1661,7 +1627,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687495.9910886, length: 0.28662633895874023}
+              clock: {start: 1798745708.3511553, length: 0.43115878105163574}
               changes: *33
               calls: []
               violation: null
@@ -1699,7 +1665,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687503.5847094, length: 0.1802365779876709}
+              clock: {start: 1798745720.472032, length: 0.27637290954589844}
               changes: *47
               calls: []
               violation: null
@@ -1730,7 +1696,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687503.7969744, length: 0.1587531566619873}
+              clock: {start: 1798745720.8141377, length: 0.21643853187561035}
               changes: *33
               calls: []
               violation: null
@@ -1744,7 +1710,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: *86
+    follow_ups: *87
   - operations: [[POST /graphql touch, 'POST /graphql like [deletes invoices]'], false]
     progress: &224 {coverage: {run: [2, 2], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
@@ -1753,20 +1719,20 @@ Checked:
       - plan: *40
         fault: null
         steps: &220
-        - *88
         - *89
+        - *90
         - *212
         - *213
         events: *75
-        trace: &244 [*105, *214, *215, *216]
+        trace: &244 [*106, *214, *215, *216]
         reached: 0
         exchanges: *44
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687496.4903927, length: 0.22864913940429688}
+          clock: {start: 1798745709.295985, length: 0.2849698066711426}
           changes: &219
-          - *93
+          - *94
           - table: *1
             row: [likes, "3", "1"]
             count: 1
@@ -1782,8 +1748,8 @@ Checked:
         steps: &222
         - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *64, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *65, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *90, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *94, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *95, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *91, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *95, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *96, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *72
         trace: &245 [*66, *67, *217, *218]
         reached: 0
@@ -1791,7 +1757,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687496.7499511, length: 0.2175595760345459}
+          clock: {start: 1798745708.8708665, length: 0.37425732612609863}
           changes: *219
           calls: []
           violation: null
@@ -1804,17 +1770,17 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: *107
+            plan: *108
             fault: null
             steps: *220
             events: *84
-            trace: &246 [*105, *79, *80, *221]
+            trace: &246 [*106, *79, *80, *221]
             reached: 1
             exchanges: *44
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687497.0138028, length: 0.20390725135803223}
+              clock: {start: 1798745709.6234183, length: 0.39179491996765137}
               changes: *219
               calls: []
               violation: null
@@ -1834,13 +1800,13 @@ Checked:
             fault: null
             steps: *222
             events: *223
-            trace: &247 [*66, [{id: *91, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *92, position: 1, pauses_before: 1, is_uncontended: false}, 3], *208]
+            trace: &247 [*66, [{id: *92, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *93, position: 1, pauses_before: 1, is_uncontended: false}, 3], *208]
             reached: 1
             exchanges: *39
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687497.266905, length: 0.1902787685394287}
+              clock: {start: 1798745710.1155353, length: 0.4275205135345459}
               changes: *219
               calls: []
               violation: null
@@ -1880,7 +1846,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687497.7253246, length: 0.2637288570404053}
+          clock: {start: 1798745711.125301, length: 0.5075523853302002}
           changes: &239
           - *23
           - table: *1
@@ -1913,7 +1879,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687498.0370111, length: 0.24820446968078613}
+          clock: {start: 1798745710.6255467, length: 0.4428212642669678}
           changes: *239
           calls: []
           violation: null
@@ -1946,7 +1912,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687498.3368378, length: 0.22415614128112793}
+              clock: {start: 1798745711.796666, length: 0.3765084743499756}
               changes: *239
               calls: []
               violation: null
@@ -1962,7 +1928,7 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: &253 {order: [B, A], pauses: [*99], swaps_workers: false}
+            plan: &253 {order: [B, A], pauses: [*100], swaps_workers: false}
             fault: null
             steps: *242
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Ended: B}]
@@ -1971,13 +1937,13 @@ Checked:
             - *206
             - *207
             - *243
-            - &255 [{id: *99, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &255 [{id: *100, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             reached: 1
             exchanges: *39
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687498.5822504, length: 0.13532185554504395}
+              clock: {start: 1798745712.2348876, length: 0.33377957344055176}
               changes: *239
               calls: []
               violation: null
@@ -2007,7 +1973,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687498.9030864, length: 0.23081755638122559}
+          clock: {start: 1798745713.0568066, length: 0.35032033920288086}
           changes: *219
           calls: []
           violation: null
@@ -2026,7 +1992,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687499.1945171, length: 0.2354297637939453}
+          clock: {start: 1798745712.6664393, length: 0.33029842376708984}
           changes: *219
           calls: []
           violation: null
@@ -2039,7 +2005,7 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: *107
+            plan: *108
             fault: null
             steps: *220
             events: *84
@@ -2049,7 +2015,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687499.486617, length: 0.18825626373291016}
+              clock: {start: 1798745713.5177736, length: 0.3914937973022461}
               changes: *219
               calls: []
               violation: null
@@ -2075,7 +2041,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687499.7142487, length: 0.21990370750427246}
+              clock: {start: 1798745713.9901223, length: 0.2656409740447998}
               changes: *219
               calls: []
               violation: null
@@ -2109,7 +2075,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687500.1702456, length: 0.27509045600891113}
+          clock: {start: 1798745714.5666244, length: 0.3175206184387207}
           changes: &251
           - *63
           - *250
@@ -2134,7 +2100,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798687500.500829, length: 0.25688934326171875}
+          clock: {start: 1798745714.2856574, length: 0.24394869804382324}
           changes: *251
           calls: []
           violation: null
@@ -2157,7 +2123,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687500.8224957, length: 0.25940752029418945}
+              clock: {start: 1798745714.9503655, length: 0.39012622833251953}
               changes: *251
               calls: []
               violation: null
@@ -2183,7 +2149,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798687501.112533, length: 0.16431903839111328}
+              clock: {start: 1798745715.424501, length: 0.3779902458190918}
               changes: *251
               calls: []
               violation: null
@@ -2199,5 +2165,5 @@ Checked:
           count: 2
     follow_ups: []
   unchecked: []
-  independent: []
+  independent: [[[POST /graphql invoice, 'POST /graphql like [deletes invoices]'], false], [['POST /graphql like [deletes invoices]', POST /graphql invoice], false]]
   aborted: null

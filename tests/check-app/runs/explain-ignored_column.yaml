@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: &85 [POST /graphql like, POST /graphql touch], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: &85 [POST /graphql like, POST /graphql touch], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:23958"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 48]], &2 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:28660"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 48]], &2 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes "{\"query\": \"mutation { like }\"}"
     is_partner: false
     has_job: false
@@ -59,7 +59,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:23958"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 49]], *2]
+    headers: [[host, !bytes "127.0.0.1:28660"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 49]], *2]
     body: !bytes "{\"query\": \"mutation { touch }\"}"
     is_partner: false
     has_job: false
@@ -121,7 +121,7 @@ Checked:
         endings: &25 {A: &14 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *14}
         logs: {}
         state:
-          clock: {start: 1798686935.0087128, length: 0.2504861354827881}
+          clock: {start: 1798745699.9240494, length: 0.17259502410888672}
           changes: &26
           - *15
           - table: *1
@@ -131,7 +131,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &27 [12062, 13086, 16672, 21859, 32947, 34857, 35201, 36345, 36563, 36861, 36893, 37137, 37371, 38375, 39129, 41111, 41197, 41501, 42271, 42621, 44341, 46545]
+          ports: &27 [21484, 21910, 23121, 29505, 33205, 33979, 34023, 34035, 36293, 37119, 37287, 38837, 39423, 42219, 42259, 42505, 42605, 42633, 42767, 42999, 44265, 46701]
           delay_queues: []
           has_unread_keys: false
       - plan: &28 {order: [B, A], pauses: [], swaps_workers: false}
@@ -154,7 +154,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798686935.3150086, length: 0.42560505867004395}
+          clock: {start: 1798745700.1535506, length: 0.2663595676422119}
           changes: *26
           calls: []
           violation: null
@@ -176,7 +176,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798686936.430563, length: 0.314882755279541}
+            clock: {start: 1798745700.8357582, length: 0.3071157932281494}
             changes: *26
             calls: []
             violation: null
@@ -196,7 +196,27 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798686936.8293433, length: 0.35117578506469727}
+            clock: {start: 1798745701.1930234, length: 0.23962879180908203}
+            changes: *26
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *27
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *33
+          fault: null
+          steps: *34
+          events: *35
+          trace: *36
+          reached: 0
+          exchanges: *37
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798745702.2173996, length: 0.382413387298584}
             changes: *26
             calls: []
             violation: null
@@ -229,7 +249,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798686935.835349, length: 0.5073356628417969}
+              clock: {start: 1798745700.473156, length: 0.3116767406463623}
               changes: *40
               calls: []
               violation: null
@@ -250,7 +270,26 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798686937.2885559, length: 0.37689948081970215}
+              clock: {start: 1798745701.5040097, length: 0.26061153411865234}
+              changes: *40
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *27
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *41
+            fault: null
+            steps: *42
+            events: *43
+            trace: *44
+            reached: 1
+            exchanges: *37
+            endings: *25
+            logs: {}
+            state:
+              clock: {start: 1798745701.801795, length: 0.3592550754547119}
               changes: *40
               calls: []
               violation: null
@@ -262,6 +301,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *10, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*12], swaps_workers: false}
@@ -279,7 +319,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798686937.7487447, length: 0.2974104881286621}
+              clock: {start: 1798745702.7785342, length: 0.3386397361755371}
               changes: *26
               calls: []
               violation: null
@@ -299,7 +339,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*10, [{file: server.py, line: 18, function: one, is_package: false}, &50 {file: server.py, line: 77, function: like, is_package: false}, &49 {file: server.py, line: 95, function: do_POST, is_package: false}]], [*11, [&51 {file: server.py, line: 78, function: like, is_package: false}, *49]]]
+          traces: [[*10, [{file: server.py, line: 18, function: one, is_package: false}, &50 {file: server.py, line: 78, function: like, is_package: false}, &49 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*11, [&51 {file: server.py, line: 79, function: like, is_package: false}, *49]]]
           naming_table: [[1425953286, *50], [2480167815, *51]]
         fix: Untried
   - operations: [[POST /graphql touch, POST /graphql touch], false]
@@ -321,7 +361,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798686938.122811, length: 0.4011881351470947}
+          clock: {start: 1798745703.1957958, length: 0.4058096408843994}
           changes: &64
           - *57
           - table: *1
@@ -348,7 +388,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798686938.59258, length: 0.27750539779663086}
+          clock: {start: 1798745703.6207752, length: 0.11542558670043945}
           changes: *64
           calls: []
           violation: null
@@ -370,7 +410,7 @@ Checked:
           endings: {A: *14}
           logs: {}
           state:
-            clock: {start: 1798686938.9649217, length: 0.16673588752746582}
+            clock: {start: 1798745703.7995992, length: 0.2600064277648926}
             changes: *67
             calls: []
             violation: null
@@ -399,7 +439,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798686939.4401195, length: 0.2292943000793457}
+          clock: {start: 1798745704.6088393, length: 0.49723339080810547}
           changes: &80
           - *57
           - table: *1
@@ -426,7 +466,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798686939.7308295, length: 0.4067952632904053}
+          clock: {start: 1798745704.1588624, length: 0.37825775146484375}
           changes: *80
           calls: []
           violation: null
@@ -449,7 +489,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798686940.196905, length: 0.4811737537384033}
+              clock: {start: 1798745705.2134156, length: 0.33740901947021484}
               changes: *80
               calls: []
               violation: null
@@ -475,7 +515,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798686940.8056545, length: 0.37237977981567383}
+              clock: {start: 1798745705.6277838, length: 0.41278553009033203}
               changes: *80
               calls: []
               violation: null
@@ -515,7 +555,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798686941.5029407, length: 0.4439210891723633}
+          clock: {start: 1798745706.7188401, length: 0.44347333908081055}
           changes: &97
           - *15
           - *90
@@ -546,7 +586,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798686942.0264962, length: 0.35503387451171875}
+          clock: {start: 1798745706.1640546, length: 0.4926910400390625}
           changes: *97
           calls: []
           violation: null
@@ -579,7 +619,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798686942.465516, length: 0.3534362316131592}
+              clock: {start: 1798745707.2455962, length: 0.28862476348876953}
               changes: *97
               calls: []
               violation: null
@@ -610,7 +650,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798686942.876589, length: 0.3328990936279297}
+              clock: {start: 1798745707.6271265, length: 0.46013426780700684}
               changes: *97
               calls: []
               violation: null

@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /add_book], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /add_book], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/add_book"
-    headers: [[host, !bytes "127.0.0.1:19981"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:20167"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -64,13 +64,13 @@ Checked:
         endings: &27 {A: &14 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &13 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798698529.5012238, length: 0.13044214248657227}
+          clock: {start: 1798745630.1919522, length: 0.34349560737609863}
           changes: *7
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &15 [12301, 12835, 13765, 15013, 34071, 34203, 35123, 35253, 35511, 36835, 37089, 38509, 38943, 39903, 40753, 40773, 41075, 42773, 42949, 43643, 46253, 46811]
+          ports: &15 [16143, 24695, 26488, 29279, 33415, 33983, 34773, 37551, 37641, 38677, 38871, 39977, 40513, 40817, 40983, 41259, 41885, 42901, 43753, 44115, 45465, 46159]
           delay_queues: []
           has_unread_keys: false
       - plan: &16 {order: [B, A], pauses: [], swaps_workers: false}
@@ -86,7 +86,7 @@ Checked:
         endings: &21 {A: *13, B: *14}
         logs: {}
         state:
-          clock: {start: 1798698529.6445537, length: 0.12099528312683105}
+          clock: {start: 1798745630.5754864, length: 0.23778986930847168}
           changes: *7
           calls: []
           violation: null
@@ -108,7 +108,7 @@ Checked:
           endings: *21
           logs: {}
           state:
-            clock: {start: 1798698530.0717022, length: 0.1281452178955078}
+            clock: {start: 1798745631.297931, length: 0.3066399097442627}
             changes: *7
             calls: []
             violation: null
@@ -128,7 +128,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798698530.872373, length: 0.13517427444458008}
+            clock: {start: 1798745632.8874767, length: 0.3378937244415283}
             changes: *7
             calls: []
             violation: null
@@ -152,9 +152,9 @@ Checked:
             exchanges: &35 [{slot: A, request: POST /add_book, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *30]
             endings: *21
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 40286)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 156, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 147, in add_book\n    db.execute(\"INSERT INTO books VALUES ('Persuasion', 2)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"books_pkey\"\nDETAIL:  Key (title)=(Persuasion) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 41510)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 147, in add_book\n    db.execute(\"INSERT INTO books VALUES ('Persuasion', 2)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"books_pkey\"\nDETAIL:  Key (title)=(Persuasion) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798698529.7850466, length: 0.2755720615386963}
+              clock: {start: 1798745630.8837767, length: 0.3596014976501465}
               changes: *7
               calls: []
               violation: null
@@ -174,9 +174,9 @@ Checked:
             exchanges: *35
             endings: *21
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 40300)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 156, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 147, in add_book\n    db.execute(\"INSERT INTO books VALUES ('Persuasion', 2)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"books_pkey\"\nDETAIL:  Key (title)=(Persuasion) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 41526)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 147, in add_book\n    db.execute(\"INSERT INTO books VALUES ('Persuasion', 2)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"books_pkey\"\nDETAIL:  Key (title)=(Persuasion) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798698530.2128341, length: 0.2831242084503174}
+              clock: {start: 1798745631.711704, length: 0.552117109298706}
               changes: *7
               calls: []
               violation: null
@@ -194,9 +194,9 @@ Checked:
             exchanges: *35
             endings: *21
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 40308)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 156, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 147, in add_book\n    db.execute(\"INSERT INTO books VALUES ('Persuasion', 2)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"books_pkey\"\nDETAIL:  Key (title)=(Persuasion) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 41536)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 147, in add_book\n    db.execute(\"INSERT INTO books VALUES ('Persuasion', 2)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"books_pkey\"\nDETAIL:  Key (title)=(Persuasion) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798698530.5040488, length: 0.29357242584228516}
+              clock: {start: 1798745632.3223772, length: 0.5174598693847656}
               changes: *7
               calls: []
               violation: null
@@ -208,6 +208,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *4, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*5, *29], swaps_workers: false}
@@ -223,9 +224,9 @@ Checked:
             exchanges: [*6, {slot: B, request: POST /add_book, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}]
             endings: *27
             logs:
-              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 59486)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 156, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 147, in add_book\n    db.execute(\"INSERT INTO books VALUES ('Persuasion', 2)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"books_pkey\"\nDETAIL:  Key (title)=(Persuasion) already exists.\n----------------------------------------\n"
+              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 55292)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 147, in add_book\n    db.execute(\"INSERT INTO books VALUES ('Persuasion', 2)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"books_pkey\"\nDETAIL:  Key (title)=(Persuasion) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798698531.0323756, length: 0.27193498611450195}
+              clock: {start: 1798745633.3437724, length: 0.42514514923095703}
               changes: *7
               calls: []
               violation: null
@@ -245,7 +246,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*4, [&40 {file: server.py, line: 145, function: add_book, is_package: false}, &39 {file: server.py, line: 156, function: do_POST, is_package: false}]], [*5, [&41 {file: server.py, line: 147, function: add_book, is_package: false}, *39]]]
+          traces: [[*4, [&40 {file: server.py, line: 145, function: add_book, is_package: false}, &39 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*5, [&41 {file: server.py, line: 147, function: add_book, is_package: false}, *39]]]
           naming_table: [[206051091, *40], [890610996, *41]]
         fix: Untried
   unchecked: []

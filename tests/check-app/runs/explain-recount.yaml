@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /recount], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /recount], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/recount"
-    headers: [[host, !bytes "127.0.0.1:13073"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:29447"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -98,7 +98,7 @@ Checked:
         endings: &29 {A: &15 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *15}
         logs: {}
         state:
-          clock: {start: 1798700004.7424452, length: 0.16182756423950195}
+          clock: {start: 1798745638.6636763, length: 0.38292932510375977}
           changes:
           - *16
           - &30
@@ -115,7 +115,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &31 [13422, 16044, 28181, 28836, 32859, 33549, 33689, 33741, 34123, 34309, 36091, 36185, 36551, 37297, 37507, 37711, 40409, 41049, 41567, 42557, 45267, 45545]
+          ports: &31 [24817, 28398, 28623, 29634, 32911, 33099, 33449, 33517, 34187, 34819, 34941, 35049, 35239, 35579, 35739, 35763, 35979, 36807, 40601, 43687, 43967, 44363]
           delay_queues: []
           has_unread_keys: false
       - plan: &32 {order: [B, A], pauses: [], swaps_workers: false}
@@ -144,7 +144,7 @@ Checked:
         endings: *29
         logs: {}
         state:
-          clock: {start: 1798700004.9291475, length: 0.14868688583374023}
+          clock: {start: 1798745639.0835059, length: 0.34960341453552246}
           changes:
           - *16
           - *30
@@ -174,7 +174,7 @@ Checked:
           endings: *29
           logs: {}
           state:
-            clock: {start: 1798700005.2583535, length: 0.15411782264709473}
+            clock: {start: 1798745639.7851987, length: 0.2520451545715332}
             changes:
             - *16
             - *30
@@ -202,7 +202,7 @@ Checked:
           endings: *29
           logs: {}
           state:
-            clock: {start: 1798700005.4419446, length: 0.14946985244750977}
+            clock: {start: 1798745640.117846, length: 0.3737959861755371}
             changes:
             - *16
             - *30
@@ -230,7 +230,7 @@ Checked:
           endings: *29
           logs: {}
           state:
-            clock: {start: 1798700006.1811764, length: 0.12420082092285156}
+            clock: {start: 1798745641.2808552, length: 0.32674121856689453}
             changes:
             - *16
             - *30
@@ -275,7 +275,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798700005.1010187, length: 0.12443351745605469}
+              clock: {start: 1798745639.5431063, length: 0.22004461288452148}
               changes:
               - *16
               - *48
@@ -304,7 +304,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798700005.6331484, length: 0.12446451187133789}
+              clock: {start: 1798745640.568916, length: 0.2839548587799072}
               changes:
               - *16
               - *48
@@ -331,7 +331,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798700005.7809198, length: 0.14450597763061523}
+              clock: {start: 1798745640.898894, length: 0.34567975997924805}
               changes:
               - *16
               - *48
@@ -351,6 +351,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *12, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*11], swaps_workers: false}
@@ -379,15 +380,15 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798700006.3423715, length: 0.13429594039916992}
+              clock: {start: 1798745642.6166553, length: 0.3311593532562256}
               changes:
               - *16
               - *30
               - table: *17
-                row: ["19", "5", null]
+                row: ["23", "5", null]
                 count: 1
               - table: *17
-                row: ["20", "5", null]
+                row: ["24", "5", null]
                 count: 1
               calls: []
               violation: null
@@ -407,7 +408,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*12, [&60 {file: server.py, line: 155, function: recount, is_package: false}, &59 {file: server.py, line: 174, function: do_POST, is_package: false}]], [*13, [{file: server.py, line: 156, function: recount, is_package: false}, *59]]]
+          traces: [[*12, [&60 {file: server.py, line: 155, function: recount, is_package: false}, &59 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*13, [{file: server.py, line: 156, function: recount, is_package: false}, *59]]]
           naming_table: [[2567709026, *60]]
         fix: Untried
   unchecked: []

@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /reward, POST /like], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /reward, POST /like], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/reward"
-    headers: &1 [[host, !bytes "127.0.0.1:13901"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &1 [[host, !bytes "127.0.0.1:12704"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -126,7 +126,7 @@ Checked:
         endings: &27 {A: &21 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *21}
         logs: {}
         state:
-          clock: {start: 1798686894.2087476, length: 0.3809800148010254}
+          clock: {start: 1798745623.7306533, length: 0.12633657455444336}
           changes:
           - table: *8
             row: ["3", "2", null]
@@ -138,7 +138,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &28 [14433, 15366, 16425, 21140, 33423, 33859, 34193, 34965, 35071, 35615, 37259, 37861, 40741, 41035, 41341, 41655, 43509, 43625, 43743, 43939, 44875, 46555]
+          ports: &28 [18805, 19481, 20967, 29187, 32769, 33147, 33881, 34737, 35279, 35423, 37001, 37479, 39277, 40011, 42583, 43683, 43789, 43887, 44013, 44661, 44809, 46697]
           delay_queues: []
           has_unread_keys: false
       - plan: &29 {order: [B, A], pauses: [], swaps_workers: false}
@@ -167,7 +167,7 @@ Checked:
         endings: *27
         logs: {}
         state:
-          clock: {start: 1798686894.6727905, length: 0.2825043201446533}
+          clock: {start: 1798745623.8809857, length: 0.2982645034790039}
           changes:
           - table: *8
             row: ["5", "2", null]
@@ -195,7 +195,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798686895.1984625, length: 0.1972818374633789}
+            clock: {start: 1798745624.5745788, length: 0.4092686176300049}
             changes:
             - table: *8
               row: ["10", "2", null]
@@ -238,7 +238,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686895.0022912, length: 0.18367743492126465}
+              clock: {start: 1798745624.2493432, length: 0.27246618270874023}
               changes:
               - table: *8
                 row: ["7", "2", null]
@@ -284,7 +284,7 @@ Checked:
         endings: *27
         logs: {}
         state:
-          clock: {start: 1798686895.6230793, length: 0.3285553455352783}
+          clock: {start: 1798745625.4643598, length: 0.2773857116699219}
           changes: &58
           - *48
           - table: *7
@@ -303,7 +303,7 @@ Checked:
         steps: &59
         - &135 {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &136 {slot: B, statement: *50, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &159 {slot: B, statement: *51, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &160 {slot: B, statement: *51, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *3, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *52, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *53, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &60 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}]
@@ -318,7 +318,7 @@ Checked:
         endings: *27
         logs: {}
         state:
-          clock: {start: 1798686895.9730663, length: 0.20579862594604492}
+          clock: {start: 1798745625.8133435, length: 0.360929012298584}
           changes: *58
           calls: []
           violation: null
@@ -340,7 +340,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798686896.3909717, length: 0.1738872528076172}
+            clock: {start: 1798745626.515863, length: 0.27823781967163086}
             changes: *58
             calls: []
             violation: null
@@ -360,7 +360,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798686896.5967772, length: 0.19913339614868164}
+            clock: {start: 1798745626.8941107, length: 0.3644592761993408}
             changes: *58
             calls: []
             violation: null
@@ -380,7 +380,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798686897.4273062, length: 0.10392093658447266}
+            clock: {start: 1798745628.0835764, length: 0.31172609329223633}
             changes: *58
             calls: []
             violation: null
@@ -405,7 +405,7 @@ Checked:
             - *38
             - *67
             - &148 [&76 {id: *55, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &149 [&157 {id: *68, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &149 [&158 {id: *68, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - &98 [{id: *44, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - [&77 {id: *45, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
@@ -413,7 +413,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686896.2447855, length: 0.13820743560791016}
+              clock: {start: 1798745626.251223, length: 0.22159409523010254}
               changes: *69
               calls: []
               violation: null
@@ -434,7 +434,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686896.8831003, length: 0.2649812698364258}
+              clock: {start: 1798745627.3505526, length: 0.3605020046234131}
               changes: *69
               calls: []
               violation: null
@@ -453,7 +453,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686897.1957655, length: 0.20355653762817383}
+              clock: {start: 1798745627.7660625, length: 0.27556419372558594}
               changes: *69
               calls: []
               violation: null
@@ -465,6 +465,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - &156 {Window: [[race, 1], {opener: *16, unaffected: []}]}
       - Schedule:
           run:
             plan: &115 {order: [A, B], pauses: [*45], swaps_workers: false}
@@ -482,7 +483,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686897.6054006, length: 0.14764118194580078}
+              clock: {start: 1798745628.5415368, length: 0.2991914749145508}
               changes: *58
               calls: []
               violation: null
@@ -502,7 +503,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*16, [&124 {file: server.py, line: 18, function: one, is_package: false}, &79 {file: server.py, line: 77, function: like, is_package: false}, &78 {file: server.py, line: 95, function: do_POST, is_package: false}]], [*44, [&80 {file: server.py, line: 78, function: like, is_package: false}, *78]]]
+          traces: [[*16, [&124 {file: server.py, line: 18, function: one, is_package: false}, &79 {file: server.py, line: 78, function: like, is_package: false}, &78 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*44, [&80 {file: server.py, line: 79, function: like, is_package: false}, *78]]]
           naming_table: [[1425953286, *79], [2480167815, *80]]
         fix: Untried
   - operations: [[POST /like, POST /reward], false]
@@ -530,7 +531,7 @@ Checked:
         endings: &122 {A: *21, B: &141 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798686898.510931, length: 0.2970731258392334}
+          clock: {start: 1798745630.1136484, length: 0.27135634422302246}
           changes: *69
           calls: []
           violation: null
@@ -563,7 +564,7 @@ Checked:
         endings: *27
         logs: {}
         state:
-          clock: {start: 1798686898.8540146, length: 0.2832217216491699}
+          clock: {start: 1798745629.7497423, length: 0.30319857597351074}
           changes: *69
           calls: []
           violation: null
@@ -600,7 +601,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686899.1854963, length: 0.25002455711364746}
+              clock: {start: 1798745630.4723103, length: 0.38508176803588867}
               changes: *69
               calls: []
               violation: null
@@ -625,27 +626,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798686899.761036, length: 0.2890503406524658}
-            changes: *69
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *28
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *29
-          fault: null
-          steps: *99
-          events: *100
-          trace: *101
-          reached: 0
-          exchanges: *102
-          endings: *27
-          logs: {}
-          state:
-            clock: {start: 1798686901.6546497, length: 0.3661789894104004}
+            clock: {start: 1798745631.3782387, length: 0.28041625022888184}
             changes: *69
             calls: []
             violation: null
@@ -669,7 +650,7 @@ Checked:
             events: &108 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Answered: 6}, {Ended: B}]
             trace: &109
             - *54
-            - &160 [&111 {id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &161 [&111 {id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 2]
             - [&112 {id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [&113 {id: *45, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 1]
@@ -680,13 +661,13 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686899.4812684, length: 0.22995710372924805}
+              clock: {start: 1798745630.9206998, length: 0.39217066764831543}
               changes:
               - *48
               - *105
               - *49
               - table: *8
-                row: ["20", "2", null]
+                row: ["19", "2", null]
                 count: 1
               calls: []
               violation: null
@@ -707,13 +688,13 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686900.2120216, length: 0.40950965881347656}
+              clock: {start: 1798745631.797636, length: 0.3324007987976074}
               changes:
               - *48
               - *105
               - *49
               - table: *8
-                row: ["22", "2", null]
+                row: ["21", "2", null]
                 count: 1
               calls: []
               violation: null
@@ -732,13 +713,13 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686900.8044615, length: 0.7975895404815674}
+              clock: {start: 1798745632.2191536, length: 0.41767454147338867}
               changes:
               - *48
               - *105
               - *49
               - table: *8
-                row: ["23", "2", null]
+                row: ["22", "2", null]
                 count: 1
               calls: []
               violation: null
@@ -750,6 +731,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 2], {opener: *22, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*25], swaps_workers: false}
@@ -776,13 +758,13 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686907.3119252, length: 0.5384311676025391}
+              clock: {start: 1798745636.586642, length: 0.28670740127563477}
               changes:
               - *48
               - *105
               - *49
               - table: *8
-                row: ["31", "2", null]
+                row: ["30", "2", null]
                 count: 1
               calls: []
               violation: null
@@ -813,7 +795,7 @@ Checked:
             endings: *122
             logs: {}
             state:
-              clock: {start: 1798686908.0068355, length: 0.48501038551330566}
+              clock: {start: 1798745636.99672, length: 0.27322912216186523}
               changes: *69
               calls: []
               violation: null
@@ -838,7 +820,7 @@ Checked:
           endings: *122
           logs: {}
           state:
-            clock: {start: 1798686913.578245, length: 0.44212841987609863}
+            clock: {start: 1798745645.9865198, length: 0.2987947463989258}
             changes: *69
             calls: []
             violation: null
@@ -853,8 +835,8 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*22, &161 [*124, &125 {file: server.py, line: 68, function: reward, is_package: false}, *78]], [*24, &162 [&126 {file: server.py, line: 71, function: reward, is_package: false}, *78]]]
-          naming_table: &163 [[1425953286, *125], [676345871, *126]]
+          traces: [[*22, &162 [*124, &125 {file: server.py, line: 69, function: reward, is_package: false}, *78]], [*24, &163 [&126 {file: server.py, line: 72, function: reward, is_package: false}, *78]]]
+          naming_table: &164 [[1425953286, *125], [676345871, *126]]
         fix: {Tried: [Serializable, {Unfinished: {schedules: 4, left: 1, errors: [Serialization]}}]}
   - operations: [[POST /reward, POST /like], false]
     progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [1, 9]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
@@ -885,7 +867,7 @@ Checked:
         endings: *27
         logs: {}
         state:
-          clock: {start: 1798686902.5771809, length: 0.5406754016876221}
+          clock: {start: 1798745633.2396832, length: 0.42852091789245605}
           changes: &142
           - *48
           - *105
@@ -903,7 +885,7 @@ Checked:
         - *136
         - {slot: B, statement: *51, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *14, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *52, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &158 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &159 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *60
         trace:
         - *54
@@ -916,7 +898,7 @@ Checked:
         endings: {A: *141, B: *21}
         logs: {}
         state:
-          clock: {start: 1798686903.2927918, length: 0.3929309844970703}
+          clock: {start: 1798745632.7742634, length: 0.3803575038909912}
           changes: *142
           calls: []
           violation: null
@@ -938,7 +920,27 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798686904.4650805, length: 0.6530604362487793}
+            clock: {start: 1798745634.2808452, length: 0.4561581611633301}
+            changes: *142
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *28
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *40
+          fault: null
+          steps: *143
+          events: *144
+          trace: *145
+          reached: 0
+          exchanges: *146
+          endings: *27
+          logs: {}
+          state:
+            clock: {start: 1798745635.7817957, length: 0.3006601333618164}
             changes: *142
             calls: []
             violation: null
@@ -956,7 +958,7 @@ Checked:
             - *10
             - *127
             - *128
-            - &156 {slot: B, statement: *51, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *14, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &157 {slot: B, statement: *51, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *14, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *11
             - *12
             events: &154 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Answered: 6}, {Ended: A}]
@@ -973,12 +975,12 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686903.8139784, length: 0.574594259262085}
+              clock: {start: 1798745633.7982855, length: 0.41895198822021484}
               changes:
               - *48
               - *105
               - table: *8
-                row: ["26", "2", null]
+                row: ["24", "2", null]
                 count: 1
               calls: []
               violation: null
@@ -999,12 +1001,12 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686905.2341824, length: 0.6077604293823242}
+              clock: {start: 1798745634.8261983, length: 0.4667181968688965}
               changes:
               - *48
               - *105
               - table: *8
-                row: ["28", "2", null]
+                row: ["26", "2", null]
                 count: 1
               calls: []
               violation: null
@@ -1023,12 +1025,12 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686905.965439, length: 0.4770166873931885}
+              clock: {start: 1798745635.3717635, length: 0.3890116214752197}
               changes:
               - *48
               - *105
               - table: *8
-                row: ["29", "2", null]
+                row: ["27", "2", null]
                 count: 1
               calls: []
               violation: null
@@ -1040,6 +1042,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - *156
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*19], swaps_workers: false}
@@ -1051,7 +1054,7 @@ Checked:
             - *12
             - *127
             - *128
-            - *156
+            - *157
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 3}, {Ended: A}]
             trace:
             - *38
@@ -1059,19 +1062,19 @@ Checked:
             - *131
             - [*75, 4]
             - [*76, 5]
-            - [*157, 6]
+            - [*158, 6]
             - [*152, 3]
             reached: 1
             exchanges: *146
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686906.656572, length: 0.5528929233551025}
+              clock: {start: 1798745636.1865342, length: 0.3176844120025635}
               changes:
               - *48
               - *105
               - table: *8
-                row: ["30", "2", null]
+                row: ["29", "2", null]
                 count: 1
               calls: []
               violation: null
@@ -1095,12 +1098,12 @@ Checked:
             - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *13, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *14, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *15, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *158
             - *159
+            - *160
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 1}, {Answered: 6}, {Ended: B}]
             trace:
             - *54
-            - *160
+            - *161
             - [{id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [{id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 5]
@@ -1111,7 +1114,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798686909.2196293, length: 0.5939457416534424}
+              clock: {start: 1798745637.6698925, length: 0.2931203842163086}
               changes: *142
               calls: []
               violation: null
@@ -1131,8 +1134,8 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*16, *161], [*18, *162]]
-          naming_table: *163
+          traces: [[*16, *162], [*18, *163]]
+          naming_table: *164
         fix: Abandoned
   unchecked: []
   independent: []

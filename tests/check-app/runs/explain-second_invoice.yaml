@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /invoice], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /invoice], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/invoice"
-    headers: [[host, !bytes "127.0.0.1:12152"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:20689"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -75,13 +75,13 @@ Checked:
         endings: &27 {A: &20 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &19 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798687475.840791, length: 0.23700571060180664}
+          clock: {start: 1798745595.3529787, length: 0.31940436363220215}
           changes: [{table: *12, row: ["3", "1", "1"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &21 [14676, 19235, 26167, 29423, 34187, 35471, 35999, 37261, 39651, 39785, 39823, 40385, 41119, 41269, 41987, 42579, 43173, 44243, 45947, 46115, 46579, 46661]
+          ports: &21 [16198, 16573, 22614, 25622, 33009, 34265, 34307, 35045, 35389, 35527, 36117, 37721, 40437, 40737, 40755, 42293, 43017, 43911, 44213, 44321, 46429, 46669]
           delay_queues: []
           has_unread_keys: false
       - plan: &56 {order: [B, A], pauses: [], swaps_workers: false}
@@ -106,7 +106,7 @@ Checked:
         endings: &61 {A: *19, B: *20}
         logs: {}
         state:
-          clock: {start: 1798687476.1338544, length: 0.31194519996643066}
+          clock: {start: 1798745595.7041721, length: 0.41326141357421875}
           changes: [{table: *12, row: ["4", "1", "1"], count: 1}]
           calls: []
           violation: null
@@ -128,7 +128,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798687476.8541367, length: 0.4481375217437744}
+            clock: {start: 1798745596.6996322, length: 0.335984468460083}
             changes: [{table: *12, row: ["8", "1", "1"], count: 1}]
             calls: []
             violation: null
@@ -148,7 +148,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798687478.6524622, length: 0.5502743721008301}
+            clock: {start: 1798745598.1403594, length: 0.42881083488464355}
             changes: [{table: *12, row: ["15", "1", "1"], count: 1}]
             calls: []
             violation: null
@@ -191,7 +191,7 @@ Checked:
             endings: &39 {A: *20, B: *20}
             logs: {}
             state:
-              clock: {start: 1798687476.49703, length: 0.3044002056121826}
+              clock: {start: 1798745596.1797035, length: 0.4507598876953125}
               changes:
               - table: *12
                 row: ["5", "1", "1"]
@@ -218,7 +218,7 @@ Checked:
             endings: *39
             logs: {}
             state:
-              clock: {start: 1798687477.3881242, length: 0.6019558906555176}
+              clock: {start: 1798745597.1575878, length: 0.4394359588623047}
               changes:
               - table: *12
                 row: ["11", "1", "2"]
@@ -243,7 +243,7 @@ Checked:
             endings: *39
             logs: {}
             state:
-              clock: {start: 1798687478.0907018, length: 0.4932739734649658}
+              clock: {start: 1798745597.6605587, length: 0.41216564178466797}
               changes:
               - table: *12
                 row: ["12", "1", "1"]
@@ -261,6 +261,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *7, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*10], swaps_workers: false}
@@ -295,13 +296,13 @@ Checked:
             endings: *39
             logs: {}
             state:
-              clock: {start: 1798687479.311385, length: 0.5743606090545654}
+              clock: {start: 1798745599.0747054, length: 0.4093930721282959}
               changes:
               - table: *12
-                row: ["16", "1", "1"]
+                row: ["18", "1", "1"]
                 count: 1
               - table: *12
-                row: ["18", "1", "2"]
+                row: ["20", "1", "2"]
                 count: 1
               calls: []
               violation: null
@@ -343,13 +344,13 @@ Checked:
             endings: *39
             logs: {}
             state:
-              clock: {start: 1798687479.9612725, length: 0.4514186382293701}
+              clock: {start: 1798745599.5303733, length: 0.19484901428222656}
               changes:
               - table: *12
-                row: ["19", "1", "1"]
+                row: ["21", "1", "1"]
                 count: 1
               - table: *12
-                row: ["20", "1", "2"]
+                row: ["22", "1", "2"]
                 count: 1
               calls: []
               violation: null
@@ -374,8 +375,8 @@ Checked:
           endings: *61
           logs: {}
           state:
-            clock: {start: 1798687482.1407053, length: 0.34883570671081543}
-            changes: [{table: *12, row: ["24", "1", "1"], count: 1}]
+            clock: {start: 1798745605.8639574, length: 0.5761878490447998}
+            changes: [{table: *12, row: ["27", "1", "1"], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -389,11 +390,8 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces:
-          - [*7, [&62 {file: server.py, line: 18, function: one, is_package: false}, &64 {file: server.py, line: 43, function: invoice, is_package: false}, &63 {file: server.py, line: 96, function: do_POST, is_package: false}]]
-          - [*8, [*62, &65 {file: server.py, line: 46, function: invoice, is_package: false}, *63]]
-          - [*9, [&66 {file: server.py, line: 48, function: invoice, is_package: false}, *63]]
-          naming_table: [[2335947811, *64], [4210345266, *65], [3199504364, *66]]
+          traces: [[*7, [{file: server.py, line: 18, function: one, is_package: false}, &63 {file: server.py, line: 43, function: invoice, is_package: false}, &62 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*9, [&64 {file: server.py, line: 48, function: invoice, is_package: false}, *62]]]
+          naming_table: [[2335947811, *63], [3199504364, *64]]
         fix: {Tried: [{UniqueIndex: {table: invoices, columns: [order_id]}}, {Verified: {schedules: 3, errors: [Constraint]}}]}
   unchecked: []
   independent: []

@@ -1,7 +1,7 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
+    tables: [books, counters, invoices, loans, session, shelves, users]
     indirect: [ensure_invoice]
     routines: [ensure_invoice]
     committing: []
@@ -9,15 +9,15 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /add_line], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /add_line], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/add_line"
-    headers: [[host, !bytes "127.0.0.1:24059"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:20771"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -92,7 +92,7 @@ Checked:
         endings: &27 {A: &17 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *17}
         logs: {}
         state:
-          clock: {start: 1798703719.6876493, length: 0.09014010429382324}
+          clock: {start: 1798747267.6169791, length: 0.18403315544128418}
           changes:
           - table: *18
             row: ["3", "9", null]
@@ -103,7 +103,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &28 [14278, 22287, 22460, 26146, 33447, 33931, 35603, 35833, 36533, 37245, 38545, 38555, 38969, 39199, 39511, 40935, 42781, 43371, 45219, 45531, 45867, 45985]
+          ports: &28 [17681, 21292, 28931, 29308, 33031, 33263, 33487, 33799, 34839, 35047, 35533, 36255, 36687, 36945, 37807, 38953, 40487, 41543, 42703, 43741, 45573, 46417]
           delay_queues: []
           has_unread_keys: false
       - plan: &29 {order: [B, A], pauses: [], swaps_workers: false}
@@ -130,7 +130,7 @@ Checked:
         endings: *27
         logs: {}
         state:
-          clock: {start: 1798703719.787159, length: 0.05114459991455078}
+          clock: {start: 1798747267.8298702, length: 0.16216087341308594}
           changes:
           - table: *18
             row: ["4", "9", null]
@@ -164,7 +164,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798703720.0395536, length: 0.19065427780151367}
+            clock: {start: 1798747268.2133684, length: 0.17513084411621094}
             changes:
             - table: *18
               row: ["7", "9", null]
@@ -196,7 +196,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798703720.238865, length: 0.10444879531860352}
+            clock: {start: 1798747268.442562, length: 0.18240141868591309}
             changes:
             - table: *18
               row: ["8", "9", null]
@@ -228,7 +228,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798703720.9733238, length: 0.09095501899719238}
+            clock: {start: 1798747269.1425335, length: 0.13033747673034668}
             changes:
             - table: *18
               row: ["13", "9", null]
@@ -274,7 +274,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798703719.8512833, length: 0.1691422462463379}
+              clock: {start: 1798747268.0276892, length: 0.1588287353515625}
               changes:
               - table: *18
                 row: ["5", "9", null]
@@ -313,7 +313,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798703720.3556616, length: 0.1764528751373291}
+              clock: {start: 1798747268.657349, length: 0.2282266616821289}
               changes:
               - table: *18
                 row: ["10", "9", null]
@@ -350,7 +350,7 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798703720.542243, length: 0.12536907196044922}
+              clock: {start: 1798747268.9152043, length: 0.21260571479797363}
               changes:
               - table: *18
                 row: ["11", "9", null]
@@ -370,6 +370,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *12, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*14], swaps_workers: false}
@@ -378,9 +379,9 @@ Checked:
             - *4
             - *5
             - *6
-            - {slot: A, statement: &55 {Sql: [[UPDATE session SET vars = $1 WHERE id = 1, ["14"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: &55 {Sql: [[UPDATE session SET vars = $1 WHERE id = 1, ["15"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *49
-            - {slot: B, statement: *21, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id], first: ["14"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *21, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id], first: ["15"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *55, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *39
             - *7
@@ -400,12 +401,12 @@ Checked:
             endings: *27
             logs: {}
             state:
-              clock: {start: 1798703721.0857396, length: 0.13956451416015625}
+              clock: {start: 1798747269.6271574, length: 0.2567310333251953}
               changes:
               - table: *18
-                row: ["14", "9", null]
+                row: ["15", "9", null]
                 count: 1
-              - {table: *3, row: ["1", "14"], count: 1}
+              - {table: *3, row: ["1", "15"], count: 1}
               - *19
               calls: []
               violation: null
@@ -426,7 +427,7 @@ Checked:
           - *30
           - *31
           - *32
-          - {slot: B, statement: {Sql: [[UPDATE session SET vars = $1 WHERE id = 1, ["23"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE session SET vars = $1 WHERE id = 1, ["25"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *33
           events: &64 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
           trace: &65
@@ -440,12 +441,12 @@ Checked:
           endings: &67 {B: *17}
           logs: {}
           state:
-            clock: {start: 1798703722.3613172, length: 0.0698709487915039}
+            clock: {start: 1798747273.499973, length: 0.1177973747253418}
             changes:
             - table: *18
-              row: ["23", "9", null]
+              row: ["25", "9", null]
               count: 1
-            - {table: *3, row: ["1", "23"], count: 1}
+            - {table: *3, row: ["1", "25"], count: 1}
             - *19
             calls: []
             violation: null
@@ -461,7 +462,7 @@ Checked:
           - *30
           - *31
           - *32
-          - {slot: B, statement: {Sql: [[UPDATE session SET vars = $1 WHERE id = 1, ["24"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE session SET vars = $1 WHERE id = 1, ["26"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *33
           events: *64
           trace: *65
@@ -470,12 +471,12 @@ Checked:
           endings: *67
           logs: {}
           state:
-            clock: {start: 1798703722.4583607, length: 0.04699826240539551}
+            clock: {start: 1798747273.6655977, length: 0.10410451889038086}
             changes:
             - table: *18
-              row: ["24", "9", null]
+              row: ["26", "9", null]
               count: 1
-            - {table: *3, row: ["1", "24"], count: 1}
+            - {table: *3, row: ["1", "26"], count: 1}
             - *19
             calls: []
             violation: null
@@ -490,7 +491,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*12, [&69 {file: server.py, line: 201, function: add_line, is_package: false}, &68 {file: server.py, line: 213, function: do_POST, is_package: false}]], [*13, [&70 {file: server.py, line: 202, function: add_line, is_package: false}, *68]]]
+          traces: [[*12, [&69 {file: server.py, line: 201, function: add_line, is_package: false}, &68 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*13, [&70 {file: server.py, line: 202, function: add_line, is_package: false}, *68]]]
           naming_table: [[1598021197, *69], [1633744718, *70]]
         fix: {Tried: [{UniqueIndex: {table: invoices, columns: [order_id]}}, {Verified: {schedules: 4, errors: [Constraint]}}]}
   unchecked: []

@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /api/2.0/register], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /api/2.0/register], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/api/2.0/register"
-    headers: [[host, !bytes "127.0.0.1:20297"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:22324"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -64,13 +64,13 @@ Checked:
         endings: &35 {A: &14 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &13 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798686864.2265368, length: 0.2385399341583252}
+          clock: {start: 1798745591.8367507, length: 0.1327040195465088}
           changes: *7
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &15 [13261, 16456, 18110, 29064, 32791, 32927, 33181, 33315, 33373, 33669, 35357, 37579, 39183, 39209, 39485, 41543, 43065, 44147, 44215, 44461, 45251, 46863]
+          ports: &15 [14347, 17762, 23388, 27522, 33207, 33481, 33729, 33893, 34453, 34685, 35863, 36069, 36521, 39657, 41727, 42751, 43443, 44101, 44245, 44467, 45669, 46413]
           delay_queues: []
           has_unread_keys: false
       - plan: &16 {order: [B, A], pauses: [], swaps_workers: false}
@@ -86,7 +86,7 @@ Checked:
         endings: &21 {A: *13, B: *14}
         logs: {}
         state:
-          clock: {start: 1798686864.49487, length: 0.35569024085998535}
+          clock: {start: 1798745591.9847748, length: 0.16394782066345215}
           changes: *7
           calls: []
           violation: null
@@ -108,7 +108,7 @@ Checked:
           endings: *21
           logs: {}
           state:
-            clock: {start: 1798686865.4086728, length: 0.4889988899230957}
+            clock: {start: 1798745592.5266385, length: 0.25188589096069336}
             changes: *7
             calls: []
             violation: null
@@ -132,9 +132,9 @@ Checked:
             exchanges: &29 [{slot: A, request: POST /api/2.0/register, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *24]
             endings: *21
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 46068)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 95, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 32960)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798686864.9466157, length: 0.39933204650878906}
+              clock: {start: 1798745592.1723173, length: 0.32201051712036133}
               changes: *7
               calls: []
               violation: null
@@ -154,9 +154,9 @@ Checked:
             exchanges: *29
             endings: *21
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 46078)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 95, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 32980)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798686866.008593, length: 0.456118106842041}
+              clock: {start: 1798745592.8227868, length: 0.43232011795043945}
               changes: *7
               calls: []
               violation: null
@@ -168,6 +168,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *4, unaffected: []}]}
       - Reference:
           plan: *30
           fault: null
@@ -179,7 +180,7 @@ Checked:
           endings: *35
           logs: {}
           state:
-            clock: {start: 1798686867.3802023, length: 0.6888628005981445}
+            clock: {start: 1798745593.7424624, length: 0.1944119930267334}
             changes: *7
             calls: []
             violation: null
@@ -203,9 +204,9 @@ Checked:
             exchanges: [*6, {slot: B, request: POST /api/2.0/register, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}]
             endings: *35
             logs:
-              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 48094)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 95, in do_POST\n    status = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 60174)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798686866.5771787, length: 0.711266040802002}
+              clock: {start: 1798745593.342668, length: 0.3730478286743164}
               changes: *7
               calls: []
               violation: null
@@ -225,7 +226,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*4, [{file: server.py, line: 18, function: one, is_package: false}, &40 {file: server.py, line: 23, function: register, is_package: false}, &39 {file: server.py, line: 95, function: do_POST, is_package: false}]], [*5, [&41 {file: server.py, line: 25, function: register, is_package: false}, *39]]]
+          traces: [[*4, [{file: server.py, line: 18, function: one, is_package: false}, &40 {file: server.py, line: 23, function: register, is_package: false}, &39 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*5, [&41 {file: server.py, line: 25, function: register, is_package: false}, *39]]]
           naming_table: [[3604419748, *40], [1625834722, *41]]
         fix: Untried
   unchecked: []

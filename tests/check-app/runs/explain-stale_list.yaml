@@ -1,7 +1,7 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
+    tables: [books, counters, invoices, loans, session, shelves, users]
     indirect: [ensure_invoice]
     routines: [ensure_invoice]
     committing: []
@@ -9,15 +9,15 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /relocate], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /relocate], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/relocate"
-    headers: [[host, !bytes "127.0.0.1:18309"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:28939"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -84,7 +84,7 @@ Checked:
         endings: &26 {A: &14 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *14}
         logs: {}
         state:
-          clock: {start: 1798702635.0841248, length: 0.09026670455932617}
+          clock: {start: 1798745668.0990593, length: 0.47801637649536133}
           changes:
           - *15
           - *16
@@ -95,7 +95,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &27 [13166, 17269, 17782, 18253, 33513, 35663, 35755, 36321, 37497, 38211, 39497, 40843, 40913, 41627, 42433, 43959, 44027, 44375, 45489, 45531, 45569, 45929]
+          ports: &27 [17806, 18360, 19771, 20816, 34145, 34263, 35597, 36557, 37355, 37905, 39523, 40425, 41307, 41667, 42353, 43749, 44121, 45119, 45307, 46065, 46517, 46637]
           delay_queues: []
           has_unread_keys: false
       - plan: &28 {order: [B, A], pauses: [], swaps_workers: false}
@@ -120,7 +120,7 @@ Checked:
         endings: *26
         logs: {}
         state:
-          clock: {start: 1798702635.1835256, length: 0.11451029777526855}
+          clock: {start: 1798745668.687723, length: 0.409970760345459}
           changes:
           - *15
           - *16
@@ -153,7 +153,7 @@ Checked:
           endings: *26
           logs: {}
           state:
-            clock: {start: 1798702635.541012, length: 0.1065833568572998}
+            clock: {start: 1798745669.568628, length: 0.3066596984863281}
             changes:
             - *15
             - *16
@@ -184,43 +184,12 @@ Checked:
           endings: *26
           logs: {}
           state:
-            clock: {start: 1798702635.6663089, length: 0.10446786880493164}
+            clock: {start: 1798745669.9535415, length: 0.2575106620788574}
             changes:
             - *15
             - *16
             - table: *17
               row: ["8", "8", null]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *27
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *37
-          fault: null
-          steps:
-          - *3
-          - *4
-          - *5
-          - *6
-          - *38
-          - {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [id], first: ["13"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *39
-          trace: *40
-          reached: 0
-          exchanges: *41
-          endings: *26
-          logs: {}
-          state:
-            clock: {start: 1798702636.3888369, length: 0.18753480911254883}
-            changes:
-            - *15
-            - *16
-            - table: *17
-              row: ["13", "8", null]
               count: 1
             calls: []
             violation: null
@@ -257,7 +226,7 @@ Checked:
             endings: *26
             logs: {}
             state:
-              clock: {start: 1798702635.3119943, length: 0.2093656063079834}
+              clock: {start: 1798745669.1860425, length: 0.33060240745544434}
               changes:
               - *15
               - *16
@@ -286,7 +255,7 @@ Checked:
             endings: *26
             logs: {}
             state:
-              clock: {start: 1798702635.8013542, length: 0.16600489616394043}
+              clock: {start: 1798745670.304957, length: 0.2685115337371826}
               changes:
               - *15
               - *16
@@ -303,36 +272,10 @@ Checked:
               ports: *27
               delay_queues: []
               has_unread_keys: false
-          - plan: *46
-            fault: null
-            steps: *47
-            events: *48
-            trace: *49
-            reached: 1
-            exchanges: *41
-            endings: *26
-            logs: {}
-            state:
-              clock: {start: 1798702635.9887, length: 0.1507582664489746}
-              changes:
-              - *15
-              - *16
-              - table: *17
-                row: ["11", "8", null]
-                count: 1
-              - table: *17
-                row: ["12", "8", null]
-                count: 1
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *27
-              delay_queues: []
-              has_unread_keys: false
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *9, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*12], swaps_workers: false}
@@ -357,12 +300,12 @@ Checked:
             endings: *26
             logs: {}
             state:
-              clock: {start: 1798702636.5977607, length: 0.12204647064208984}
+              clock: {start: 1798745671.035289, length: 0.22024059295654297}
               changes:
               - *15
               - *16
               - table: *17
-                row: ["14", "8", null]
+                row: ["13", "8", null]
                 count: 1
               calls: []
               violation: null
@@ -382,7 +325,7 @@ Checked:
             fault: null
             steps:
             - *3
-            - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [id], first: ["15"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [id], first: ["14"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *55
             - *50
             - *56
@@ -404,15 +347,15 @@ Checked:
             endings: *26
             logs: {}
             state:
-              clock: {start: 1798702636.7407117, length: 0.1703481674194336}
+              clock: {start: 1798745671.281252, length: 0.32147979736328125}
               changes:
               - *15
               - *16
               - table: *17
-                row: ["15", "8", null]
+                row: ["14", "8", null]
                 count: 1
               - table: *17
-                row: ["16", "8", null]
+                row: ["15", "8", null]
                 count: 1
               calls: []
               violation: null
@@ -432,7 +375,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*9, [&63 {file: server.py, line: 189, function: relocate, is_package: false}, &62 {file: server.py, line: 202, function: do_POST, is_package: false}]], [*11, [&64 {file: server.py, line: 192, function: relocate, is_package: false}, *62]]]
+          traces: [[*9, [&63 {file: server.py, line: 189, function: relocate, is_package: false}, &62 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*11, [&64 {file: server.py, line: 192, function: relocate, is_package: false}, *62]]]
           naming_table: [[872832726, *63], [875268855, *64]]
         fix: Untried
   unchecked: []

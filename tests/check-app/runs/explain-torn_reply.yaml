@@ -1,7 +1,7 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
+    tables: [books, counters, invoices, loans, session, shelves, users]
     indirect: [ensure_invoice]
     routines: [ensure_invoice]
     committing: []
@@ -9,15 +9,15 @@ Checked:
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 3, writing: 3, merged: 0, filtered: 0, checked: [POST /shift, POST /shift_all, POST /summarize], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 3, writing: 3, merged: 0, filtered: 0, checked: [POST /shift, POST /shift_all, POST /summarize], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/shift"
-    headers: &4 [[host, !bytes "127.0.0.1:20400"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &4 [[host, !bytes "127.0.0.1:12188"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -128,7 +128,7 @@ Checked:
           table: *3
           row: [likes, "2", "0"]
           count: -1
-        - &291
+        - &292
           table: *3
           row: [likes, "2", "1"]
           count: 1
@@ -167,7 +167,7 @@ Checked:
         endings: &25 {A: &16 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *16}
         logs: {}
         state:
-          clock: {start: 1798700764.4018836, length: 0.13662481307983398}
+          clock: {start: 1798745666.8693104, length: 0.12559199333190918}
           changes: &26
           - *17
           - *18
@@ -177,7 +177,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &27 [17058, 23144, 26171, 26212, 32893, 33547, 35249, 35417, 35423, 36645, 36729, 37665, 38229, 38471, 39585, 39915, 40307, 41011, 41747, 43767, 44357, 44423]
+          ports: &27 [13788, 15971, 19264, 19785, 33957, 36773, 37825, 37859, 38661, 41673, 41833, 41855, 43293, 44121, 44253, 44473, 45359, 46273, 46333, 46627, 46651, 46723]
           delay_queues: []
           has_unread_keys: false
       - plan: &47 {order: [B, A], pauses: [], swaps_workers: false}
@@ -202,7 +202,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700764.5663562, length: 0.14725732803344727}
+          clock: {start: 1798745667.0472984, length: 0.2765960693359375}
           changes: *26
           calls: []
           violation: null
@@ -237,7 +237,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700764.7425337, length: 0.19530105590820312}
+              clock: {start: 1798745667.3811917, length: 0.3053853511810303}
               changes: *26
               calls: []
               violation: null
@@ -279,7 +279,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700765.1889935, length: 0.09701037406921387}
+          clock: {start: 1798745668.2947197, length: 0.42354345321655273}
           changes: &56
           - *45
           - &91 {table: *2, row: [Emma, "5"], count: 1}
@@ -316,7 +316,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700765.2995436, length: 0.07748889923095703}
+          clock: {start: 1798745668.804291, length: 0.45340943336486816}
           changes: *56
           calls: []
           violation: null
@@ -351,7 +351,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700765.4137836, length: 0.18085289001464844}
+              clock: {start: 1798745669.3491888, length: 0.3353281021118164}
               changes: *56
               calls: []
               violation: null
@@ -393,7 +393,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700765.8354764, length: 0.08019542694091797}
+          clock: {start: 1798745670.230368, length: 0.2865722179412842}
           changes: &81
           - *76
           - table: *3
@@ -410,11 +410,11 @@ Checked:
         fault: null
         steps:
         - &139 {slot: B, statement: *67, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &302 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *69, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &305 {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *71, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &303 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *69, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &306 {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *71, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &94 {slot: A, statement: *67, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &281 {slot: A, statement: *68, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *69, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &282 {slot: A, statement: *70, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *71, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &282 {slot: A, statement: *68, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *69, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &283 {slot: A, statement: *70, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *71, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *50
         trace:
         - &140 [{id: *77, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -428,7 +428,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700765.9278054, length: 0.09165287017822266}
+          clock: {start: 1798745670.5618713, length: 0.2146899700164795}
           changes: *81
           calls: []
           violation: null
@@ -453,9 +453,9 @@ Checked:
             events: &107 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
             trace:
             - *85
-            - &149 [&297 {id: *77, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &294 [{id: *78, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &295 [{id: *79, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &149 [&298 {id: *77, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &295 [{id: *78, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &296 [{id: *79, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - &109 [{id: *73, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - &110 [&122 {id: *74, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
@@ -463,7 +463,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700766.0379748, length: 0.09562039375305176}
+              clock: {start: 1798745670.8384972, length: 0.29466795921325684}
               changes: *81
               calls: []
               violation: null
@@ -505,7 +505,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700766.3700898, length: 0.10428237915039062}
+          clock: {start: 1798745671.877461, length: 0.2872188091278076}
           changes: &100
           - {table: *2, row: [Emma, "4"], count: -1}
           - *91
@@ -542,7 +542,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700766.500792, length: 0.1212460994720459}
+          clock: {start: 1798745671.504834, length: 0.31136059761047363}
           changes: *100
           calls: []
           violation: null
@@ -577,7 +577,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700766.6427476, length: 0.09542107582092285}
+              clock: {start: 1798745672.2088952, length: 0.26020336151123047}
               changes: *100
               calls: []
               violation: null
@@ -602,7 +602,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700766.8989356, length: 0.11215448379516602}
+            clock: {start: 1798745672.8278008, length: 0.265716552734375}
             changes: *100
             calls: []
             violation: null
@@ -622,7 +622,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700767.035074, length: 0.11463069915771484}
+            clock: {start: 1798745673.1352265, length: 0.2518022060394287}
             changes: *100
             calls: []
             violation: null
@@ -642,7 +642,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700767.6859221, length: 0.10632133483886719}
+            clock: {start: 1798745674.2621677, length: 0.366074800491333}
             changes: *100
             calls: []
             violation: null
@@ -675,7 +675,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700766.7643042, length: 0.10644745826721191}
+              clock: {start: 1798745672.5261676, length: 0.26165056228637695}
               changes: *100
               calls: []
               violation: null
@@ -696,7 +696,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700767.178691, length: 0.11765813827514648}
+              clock: {start: 1798745673.487586, length: 0.2854306697845459}
               changes: *100
               calls: []
               violation: null
@@ -715,7 +715,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700767.3073168, length: 0.07553887367248535}
+              clock: {start: 1798745673.8235645, length: 0.4010350704193115}
               changes: *100
               calls: []
               violation: null
@@ -727,6 +727,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - &280 {Window: [[reply, 2], {opener: *73, unaffected: []}]}
       - Schedule:
           run:
             plan: &207 {order: [B, A], pauses: [*22], swaps_workers: false}
@@ -741,17 +742,17 @@ Checked:
             events: [{Answered: 0}, {Paused: 1}, {Waited: 2}, {Answered: 1}, {Answered: 3}, {Answered: 2}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
             trace:
             - *95
-            - &284 [&286 {id: *72, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &285 [&287 {id: *72, position: 1, pauses_before: 1, is_uncontended: false}, 2]
             - &209 [{id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - [&213 {id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 3]
-            - &287 [{id: *73, position: 1, pauses_before: 1, is_uncontended: true}, 4]
-            - &288 [{id: *74, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            - &288 [{id: *73, position: 1, pauses_before: 1, is_uncontended: true}, 4]
+            - &289 [{id: *74, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *114
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700773.8694355, length: 0.17879724502563477}
+              clock: {start: 1798745687.2598119, length: 0.37108922004699707}
               changes: *100
               calls: []
               violation: null
@@ -765,13 +766,13 @@ Checked:
           controls: []
           has_late_job: false
           count: 2
-    follow_ups: &289
+    follow_ups: &290
     - - reply
       - 2
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*73, &174 [&131 {file: server.py, line: 183, function: summarize, is_package: false}, &130 {file: server.py, line: 192, function: do_POST, is_package: false}]], [*74, &175 [&132 {file: server.py, line: 184, function: summarize, is_package: false}, *130]]]
+          traces: [[*73, &174 [&131 {file: server.py, line: 183, function: summarize, is_package: false}, &130 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*74, &175 [&132 {file: server.py, line: 184, function: summarize, is_package: false}, *130]]]
           naming_table: &176 [[1425953286, *131], [106183361, *132]]
         fix: Untried
   - operations: [[POST /shift, POST /summarize], false]
@@ -801,7 +802,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700767.9827082, length: 0.1654651165008545}
+          clock: {start: 1798745675.1109753, length: 0.3936464786529541}
           changes: &145
           - *17
           - *138
@@ -838,7 +839,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700768.1764507, length: 0.170257568359375}
+          clock: {start: 1798745674.737819, length: 0.3171961307525635}
           changes: *145
           calls: []
           violation: null
@@ -866,14 +867,14 @@ Checked:
             - *149
             - *150
             - *61
-            - &298 [{id: *78, position: 1, pauses_before: 1, is_uncontended: true}, 4]
-            - &299 [{id: *79, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            - &299 [{id: *78, position: 1, pauses_before: 1, is_uncontended: true}, 4]
+            - &300 [{id: *79, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *151
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700768.3824513, length: 0.18751931190490723}
+              clock: {start: 1798745675.5662062, length: 0.49873900413513184}
               changes: *145
               calls: []
               violation: null
@@ -889,29 +890,29 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: &301 {order: [B, A], pauses: [*78], swaps_workers: false}
+            plan: &302 {order: [B, A], pauses: [*78], swaps_workers: false}
             fault: null
             steps:
             - *139
-            - &292 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *152, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &293 {slot: B, statement: *68, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *152, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *153
             - *154
             - *155
             - &164 {slot: B, statement: *70, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *156, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &283 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
+            events: &284 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
             trace:
             - *140
             - &249 [&165 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
             - &250 [&166 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &308 [&167 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - &309 [{id: *78, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - &310 [&168 {id: *79, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - &309 [&167 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &310 [{id: *78, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &311 [&168 {id: *79, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: [*157, *15]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700774.7224154, length: 0.14047551155090332}
+              clock: {start: 1798745688.9264436, length: 0.3566019535064697}
               changes: *145
               calls: []
               violation: null
@@ -936,7 +937,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700775.0935209, length: 0.13126397132873535}
+            clock: {start: 1798745689.7903178, length: 0.3561975955963135}
             changes: *145
             calls: []
             violation: null
@@ -956,7 +957,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700775.2513695, length: 0.07579541206359863}
+            clock: {start: 1798745690.2078094, length: 0.3608365058898926}
             changes: *145
             calls: []
             violation: null
@@ -982,14 +983,14 @@ Checked:
             - *141
             - &256 [*165, 3]
             - [*166, 4]
-            - &317 [*167, 5]
-            - &318 [*168, 2]
+            - &318 [*167, 5]
+            - &319 [*168, 2]
             reached: 1
             exchanges: &173 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "0 3"}, *15]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700774.900809, length: 0.15521883964538574}
+              clock: {start: 1798745689.3790455, length: 0.34957027435302734}
               changes: *145
               calls: []
               violation: null
@@ -1010,7 +1011,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700775.3481035, length: 0.0826106071472168}
+              clock: {start: 1798745690.6595852, length: 0.24086856842041016}
               changes: *145
               calls: []
               violation: null
@@ -1022,7 +1023,8 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: &322
+      - &323 {Window: [[reply, 4], {opener: *78, unaffected: []}]}
+    follow_ups: &324
     - - reply
       - 4
       - window_end: null
@@ -1058,7 +1060,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700768.8394036, length: 0.13012099266052246}
+          clock: {start: 1798745677.2223232, length: 0.406313419342041}
           changes: *56
           calls: []
           violation: null
@@ -1089,7 +1091,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700768.9902103, length: 0.1512463092803955}
+          clock: {start: 1798745676.8500528, length: 0.3120133876800537}
           changes: *56
           calls: []
           violation: null
@@ -1114,7 +1116,7 @@ Checked:
           endings: &188 {B: *16}
           logs: {}
           state:
-            clock: {start: 1798700769.499984, length: 0.0651707649230957}
+            clock: {start: 1798745678.5006413, length: 0.231215238571167}
             changes: *182
             calls: []
             violation: null
@@ -1134,7 +1136,7 @@ Checked:
           endings: *188
           logs: {}
           state:
-            clock: {start: 1798700769.5887861, length: 0.06704330444335938}
+            clock: {start: 1798745678.8445797, length: 0.1452028751373291}
             changes: *182
             calls: []
             violation: null
@@ -1154,7 +1156,7 @@ Checked:
             - *29
             - &232 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *30
-            events: &193 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Waited: 1}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
+            events: &193 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Waited: 1}, {Answered: 3}, {Answered: 1}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
             trace: &194
             - *60
             - *108
@@ -1166,9 +1168,9 @@ Checked:
             exchanges: &195 [{slot: A, request: POST /shift_all, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *24]
             endings: &196 {A: &210 {has_succeeded: false, exit: null, stdout: "", stderr: ""}, B: *16}
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 58064)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20008 waits for ShareLock on transaction 920; blocked by process 20013.\nProcess 20013 waits for ShareLock on transaction 919; blocked by process 20008.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,96) in relation \"counters\"\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 40160)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 7013 waits for ShareLock on transaction 914; blocked by process 7021.\nProcess 7021 waits for ShareLock on transaction 913; blocked by process 7013.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,90) in relation \"counters\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700769.1725702, length: 0.2999899387359619}
+              clock: {start: 1798745677.7310717, length: 0.7192909717559814}
               changes: *182
               calls: []
               violation: null
@@ -1188,9 +1190,9 @@ Checked:
             exchanges: *195
             endings: *196
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 58078)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20032 waits for ShareLock on transaction 930; blocked by process 20038.\nProcess 20038 waits for ShareLock on transaction 929; blocked by process 20032.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,102) in relation \"counters\"\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 40172)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 7067 waits for ShareLock on transaction 924; blocked by process 7071.\nProcess 7071 waits for ShareLock on transaction 923; blocked by process 7067.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,96) in relation \"counters\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700769.689198, length: 0.2881593704223633}
+              clock: {start: 1798745679.038462, length: 0.42482733726501465}
               changes: *182
               calls: []
               violation: null
@@ -1220,7 +1222,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700770.002775, length: 0.166395902633667}
+              clock: {start: 1798745679.5461795, length: 0.4424872398376465}
               changes: *56
               calls: []
               violation: null
@@ -1245,7 +1247,7 @@ Checked:
           endings: &206 {A: *16}
           logs: {}
           state:
-            clock: {start: 1798700777.5513551, length: 0.06016182899475098}
+            clock: {start: 1798745697.1280773, length: 0.17632579803466797}
             changes: *182
             calls: []
             violation: null
@@ -1265,7 +1267,7 @@ Checked:
           endings: *206
           logs: {}
           state:
-            clock: {start: 1798700777.6328483, length: 0.048850059509277344}
+            clock: {start: 1798745697.36618, length: 0.2037351131439209}
             changes: *182
             calls: []
             violation: null
@@ -1288,8 +1290,8 @@ Checked:
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Waited: 1}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Ended: A}]
             trace:
             - *95
-            - &306 [&212 {id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &307 [&316 {id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &307 [&212 {id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &308 [&317 {id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - *209
             - &251 [{id: {actor: B, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: false}, 4]
             - &214 [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 5]
@@ -1297,9 +1299,9 @@ Checked:
             exchanges: [{slot: B, request: POST /shift, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *44]
             endings: &252 {A: *16, B: *210}
             logs:
-              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 49334)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20385 waits for ShareLock on transaction 1164; blocked by process 20388.\nProcess 20388 waits for ShareLock on transaction 1163; blocked by process 20385.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,2) in relation \"books\"\n----------------------------------------\n"
+              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 57660)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 7701 waits for ShareLock on transaction 1149; blocked by process 7708.\nProcess 7708 waits for ShareLock on transaction 1148; blocked by process 7701.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,160) in relation \"books\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700777.2409737, length: 0.3010246753692627}
+              clock: {start: 1798745696.5004957, length: 0.5892214775085449}
               changes: *182
               calls: []
               violation: null
@@ -1322,7 +1324,7 @@ Checked:
             trace:
             - *95
             - *96
-            - &315 [*212, 3]
+            - &316 [*212, 3]
             - &257 [*213, 2]
             - [{id: *41, position: 1, pauses_before: 1, is_uncontended: true}, 4]
             - *214
@@ -1331,7 +1333,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700777.6968985, length: 0.14406871795654297}
+              clock: {start: 1798745697.6192563, length: 0.36983156204223633}
               changes: *56
               calls: []
               violation: null
@@ -1381,7 +1383,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700770.3212595, length: 0.10693192481994629}
+          clock: {start: 1798745680.61669, length: 0.3661978244781494}
           changes: *26
           calls: []
           violation: null
@@ -1412,7 +1414,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700770.4500027, length: 0.1125175952911377}
+          clock: {start: 1798745680.174564, length: 0.4110870361328125}
           changes: *26
           calls: []
           violation: null
@@ -1437,7 +1439,7 @@ Checked:
           endings: *188
           logs: {}
           state:
-            clock: {start: 1798700770.8999598, length: 0.09209370613098145}
+            clock: {start: 1798745681.6899352, length: 0.11887121200561523}
             changes: *228
             calls: []
             violation: null
@@ -1457,7 +1459,7 @@ Checked:
           endings: *188
           logs: {}
           state:
-            clock: {start: 1798700771.006024, length: 0.057270050048828125}
+            clock: {start: 1798745681.8649008, length: 0.20998454093933105}
             changes: *228
             calls: []
             violation: null
@@ -1477,7 +1479,7 @@ Checked:
             - *58
             - *232
             - *30
-            events: *193
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
             trace: &236
             - *31
             - *233
@@ -1489,9 +1491,9 @@ Checked:
             exchanges: &237 [{slot: A, request: POST /shift, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *55]
             endings: *196
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 58106)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20088 waits for ShareLock on transaction 954; blocked by process 20090.\nProcess 20090 waits for ShareLock on transaction 953; blocked by process 20088.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,87) in relation \"books\"\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 40192)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 7182 waits for ShareLock on transaction 945; blocked by process 7192.\nProcess 7192 waits for ShareLock on transaction 944; blocked by process 7182.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,81) in relation \"books\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700770.5816524, length: 0.29409050941467285}
+              clock: {start: 1798745681.0454288, length: 0.5901293754577637}
               changes: *228
               calls: []
               violation: null
@@ -1511,9 +1513,9 @@ Checked:
             exchanges: *237
             endings: *196
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 58116)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20109 waits for ShareLock on transaction 964; blocked by process 20111.\nProcess 20111 waits for ShareLock on transaction 963; blocked by process 20109.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,93) in relation \"books\"\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 40194)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 132, in shift\n    db.execute(\"UPDATE books SET shelf = shelf + 1 WHERE title = 'Emma'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 7238 waits for ShareLock on transaction 955; blocked by process 7241.\nProcess 7241 waits for ShareLock on transaction 954; blocked by process 7238.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,87) in relation \"books\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700771.0905316, length: 0.30181026458740234}
+              clock: {start: 1798745682.151877, length: 0.4367940425872803}
               changes: *228
               calls: []
               violation: null
@@ -1543,7 +1545,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700771.426847, length: 0.09938216209411621}
+              clock: {start: 1798745682.6347384, length: 0.31925034523010254}
               changes: *26
               calls: []
               violation: null
@@ -1568,7 +1570,7 @@ Checked:
           endings: *206
           logs: {}
           state:
-            clock: {start: 1798700778.182949, length: 0.05834221839904785}
+            clock: {start: 1798745698.5377023, length: 0.18356871604919434}
             changes: *228
             calls: []
             violation: null
@@ -1588,7 +1590,7 @@ Checked:
           endings: *206
           logs: {}
           state:
-            clock: {start: 1798700778.2596276, length: 0.06345558166503906}
+            clock: {start: 1798745698.772023, length: 0.287769079208374}
             changes: *228
             calls: []
             violation: null
@@ -1599,7 +1601,7 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &280 {order: [B, A], pauses: [*52], swaps_workers: false}
+            plan: &281 {order: [B, A], pauses: [*52], swaps_workers: false}
             fault: null
             steps:
             - *221
@@ -1613,16 +1615,16 @@ Checked:
             - *225
             - *249
             - *250
-            - &285 [{id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &286 [{id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - *251
             - *214
             reached: 1
             exchanges: [{slot: B, request: POST /shift_all, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *15]
             endings: *252
             logs:
-              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 49352)\nTraceback (most recent call last):\n  File \"/usr/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/usr/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/usr/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/usr/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/usr/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 192, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 20410 waits for ShareLock on transaction 1181; blocked by process 20412.\nProcess 20412 waits for ShareLock on transaction 1180; blocked by process 20410.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,123) in relation \"counters\"\n----------------------------------------\n"
+              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 57680)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 140, in shift_all\n    db.execute(\"UPDATE counters SET total = total + 1 WHERE name LIKE 'l%'\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.DeadlockDetected: deadlock detected\nDETAIL:  Process 7741 waits for ShareLock on transaction 1166; blocked by process 7745.\nProcess 7745 waits for ShareLock on transaction 1165; blocked by process 7741.\nHINT:  See server log for query details.\nCONTEXT:  while updating tuple (0,102) in relation \"counters\"\n----------------------------------------\n"
             state:
-              clock: {start: 1798700777.8768554, length: 0.29424452781677246}
+              clock: {start: 1798745698.073308, length: 0.414661169052124}
               changes: *228
               calls: []
               violation: null
@@ -1654,7 +1656,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700778.341426, length: 0.12438535690307617}
+              clock: {start: 1798745699.1869068, length: 0.33007240295410156}
               changes: *26
               calls: []
               violation: null
@@ -1678,7 +1680,7 @@ Checked:
           naming_table: [[78341442, *259], [3325353658, *260]]
         fix: Untried
   - operations: [[POST /summarize, POST /shift_all], false]
-    progress: &290 {coverage: {run: [4, 2], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    progress: &291 {coverage: {run: [4, 2], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
@@ -1704,7 +1706,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700771.6174235, length: 0.13631296157836914}
+          clock: {start: 1798745683.3837185, length: 0.30640125274658203}
           changes: *100
           calls: []
           violation: null
@@ -1735,7 +1737,7 @@ Checked:
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700771.8138945, length: 0.10268425941467285}
+          clock: {start: 1798745683.0089583, length: 0.3392603397369385}
           changes: *100
           calls: []
           violation: null
@@ -1770,7 +1772,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700771.9439266, length: 0.0897209644317627}
+              clock: {start: 1798745683.7341254, length: 0.27040815353393555}
               changes: *100
               calls: []
               violation: null
@@ -1795,7 +1797,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700772.195215, length: 0.14112377166748047}
+            clock: {start: 1798745684.2515574, length: 0.24463367462158203}
             changes: *100
             calls: []
             violation: null
@@ -1815,7 +1817,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700772.3615377, length: 0.12508773803710938}
+            clock: {start: 1798745684.5460062, length: 0.2476356029510498}
             changes: *100
             calls: []
             violation: null
@@ -1835,7 +1837,7 @@ Checked:
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700773.001053, length: 0.1313939094543457}
+            clock: {start: 1798745685.4602823, length: 0.22464990615844727}
             changes: *100
             calls: []
             violation: null
@@ -1868,7 +1870,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700772.0561788, length: 0.11313748359680176}
+              clock: {start: 1798745684.0569303, length: 0.13632488250732422}
               changes: *100
               calls: []
               violation: null
@@ -1889,7 +1891,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700772.5115342, length: 0.1104276180267334}
+              clock: {start: 1798745684.8964784, length: 0.25627875328063965}
               changes: *100
               calls: []
               violation: null
@@ -1908,7 +1910,7 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700772.6357093, length: 0.10258841514587402}
+              clock: {start: 1798745685.1923704, length: 0.22583270072937012}
               changes: *100
               calls: []
               violation: null
@@ -1920,31 +1922,32 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - *280
       - Schedule:
           run:
-            plan: *280
+            plan: *281
             fault: null
             steps:
             - *221
             - *222
             - *94
-            - *281
             - *282
+            - *283
             - *48
-            events: *283
+            events: *284
             trace:
             - *225
-            - *284
+            - *285
             - [{id: *73, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [{id: *74, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - *285
+            - *286
             - [*213, 5]
             reached: 1
             exchanges: [*55, *75]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700775.7474658, length: 0.09824776649475098}
+              clock: {start: 1798745691.8552725, length: 0.28121352195739746}
               changes: *100
               calls: []
               violation: null
@@ -1967,16 +1970,16 @@ Checked:
             trace:
             - *225
             - *226
-            - [*286, 3]
+            - [*287, 3]
             - *257
-            - *287
             - *288
+            - *289
             reached: 1
             exchanges: *268
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700775.868429, length: 0.12187027931213379}
+              clock: {start: 1798745692.2194302, length: 0.3780708312988281}
               changes: *100
               calls: []
               violation: null
@@ -1990,15 +1993,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: *289
+    follow_ups: *290
   - operations: [[POST /shift_all, POST /summarize], false]
-    progress: *290
+    progress: *291
     background_tables: []
     evidence:
       serial:
       - plan: *34
         fault: null
-        steps: &296
+        steps: &297
         - *35
         - *36
         - *6
@@ -2006,7 +2009,7 @@ Checked:
         - *83
         - *84
         events: *39
-        trace: &311
+        trace: &312
         - *60
         - *177
         - *42
@@ -2014,16 +2017,16 @@ Checked:
         - *136
         - *137
         reached: 0
-        exchanges: &300 [*44, *80]
+        exchanges: &301 [*44, *80]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700773.270604, length: 0.1078500747680664}
-          changes: &293
+          clock: {start: 1798745686.1137803, length: 0.3000681400299072}
+          changes: &294
           - *45
           - *18
           - *46
-          - *291
+          - *292
           calls: []
           violation: null
           keys: []
@@ -2033,15 +2036,15 @@ Checked:
           has_unread_keys: false
       - plan: *47
         fault: null
-        steps: &312
+        steps: &313
         - *139
-        - *292
+        - *293
         - *164
-        - &303 {slot: A, statement: *37, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &304 {slot: A, statement: *38, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &304 {slot: A, statement: *37, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &305 {slot: A, statement: *38, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *155
         events: *50
-        trace: &313
+        trace: &314
         - *140
         - *141
         - *142
@@ -2049,12 +2052,12 @@ Checked:
         - *181
         - *54
         reached: 0
-        exchanges: &314 [*157, *44]
+        exchanges: &315 [*157, *44]
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798700773.398925, length: 0.13062405586242676}
-          changes: *293
+          clock: {start: 1798745685.7811754, length: 0.2952690124511719}
+          changes: *294
           calls: []
           violation: null
           keys: []
@@ -2079,8 +2082,8 @@ Checked:
             trace:
             - *60
             - *149
-            - *294
             - *295
+            - *296
             - *191
             - [*199, 5]
             reached: 1
@@ -2088,8 +2091,8 @@ Checked:
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700773.5661356, length: 0.11557173728942871}
-              changes: *293
+              clock: {start: 1798745686.4742877, length: 0.26195645332336426}
+              changes: *294
               calls: []
               violation: null
               keys: []
@@ -2106,22 +2109,22 @@ Checked:
           run:
             plan: *238
             fault: null
-            steps: *296
+            steps: *297
             events: *240
             trace:
             - *60
             - *177
-            - [*297, 3]
+            - [*298, 3]
             - *242
-            - *298
             - *299
+            - *300
             reached: 1
-            exchanges: *300
+            exchanges: *301
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700773.7085457, length: 0.12251091003417969}
-              changes: *293
+              clock: {start: 1798745686.7715502, length: 0.38801002502441406}
+              changes: *294
               calls: []
               violation: null
               keys: []
@@ -2136,30 +2139,30 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: *301
+            plan: *302
             fault: null
             steps:
             - *139
-            - *302
             - *303
             - *304
-            - *155
             - *305
-            events: *283
+            - *155
+            - *306
+            events: *284
             trace:
             - *140
-            - *306
             - *307
             - *308
             - *309
             - *310
+            - *311
             reached: 1
             exchanges: [*80, *44]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700776.3245218, length: 0.0725407600402832}
-              changes: *293
+              clock: {start: 1798745693.5476942, length: 0.2413325309753418}
+              changes: *294
               calls: []
               violation: null
               keys: []
@@ -2175,16 +2178,16 @@ Checked:
       - Reference:
           plan: *34
           fault: null
-          steps: *296
+          steps: *297
           events: *39
-          trace: *311
+          trace: *312
           reached: 0
-          exchanges: *300
+          exchanges: *301
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700776.5285146, length: 0.13837480545043945}
-            changes: *293
+            clock: {start: 1798745694.2236657, length: 0.39543700218200684}
+            changes: *294
             calls: []
             violation: null
             keys: []
@@ -2195,16 +2198,16 @@ Checked:
       - Reference:
           plan: *47
           fault: null
-          steps: *312
+          steps: *313
           events: *50
-          trace: *313
+          trace: *314
           reached: 0
-          exchanges: *314
+          exchanges: *315
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798700776.6985104, length: 0.13525176048278809}
-            changes: *293
+            clock: {start: 1798745694.742517, length: 0.38616943359375}
+            changes: *294
             calls: []
             violation: null
             keys: []
@@ -2216,28 +2219,28 @@ Checked:
           run:
             plan: *169
             fault: null
-            steps: &319
+            steps: &320
             - *139
-            - *292
-            - *305
-            - *303
+            - *293
+            - *306
             - *304
+            - *305
             - *155
             events: *171
-            trace: &320
+            trace: &321
             - *140
             - *141
-            - *315
-            - [*316, 4]
-            - *317
+            - *316
+            - [*317, 4]
             - *318
+            - *319
             reached: 1
-            exchanges: &321 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "1 4"}, *44]
+            exchanges: &322 [{slot: B, request: POST /summarize, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: !bytes "1 4"}, *44]
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700776.4148667, length: 0.09142231941223145}
-              changes: *293
+              clock: {start: 1798745693.8341296, length: 0.31549787521362305}
+              changes: *294
               calls: []
               violation: null
               keys: []
@@ -2249,16 +2252,16 @@ Checked:
           replays:
           - plan: *169
             fault: null
-            steps: *319
+            steps: *320
             events: *171
-            trace: *320
+            trace: *321
             reached: 1
-            exchanges: *321
+            exchanges: *322
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798700776.86819, length: 0.12380266189575195}
-              changes: *293
+              clock: {start: 1798745695.261826, length: 0.3148360252380371}
+              changes: *294
               calls: []
               violation: null
               keys: []
@@ -2269,7 +2272,8 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: *322
+      - *323
+    follow_ups: *324
   unchecked: []
   independent: []
   aborted: null

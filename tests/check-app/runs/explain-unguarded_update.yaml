@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /move], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 1, writing: 1, merged: 0, filtered: 0, checked: [POST /move], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/move"
-    headers: [[host, !bytes "127.0.0.1:23283"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:23517"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -82,7 +82,7 @@ Checked:
         endings: &31 {A: &24 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &23 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798698501.931393, length: 0.13477134704589844}
+          clock: {start: 1798745626.4985075, length: 0.2174668312072754}
           changes:
           - *13
           - *14
@@ -93,7 +93,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &25 [17011, 17665, 17903, 25116, 33711, 35451, 35527, 35875, 35929, 37161, 37593, 37745, 39431, 41571, 41573, 42821, 42903, 44113, 44869, 45483, 45677, 46399]
+          ports: &25 [15446, 16720, 19287, 24530, 32951, 33417, 35549, 35891, 36209, 37147, 37697, 38311, 38527, 39551, 39725, 40607, 40795, 41075, 41145, 43617, 43891, 45215]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -116,7 +116,7 @@ Checked:
         endings: {A: *23, B: *24}
         logs: {}
         state:
-          clock: {start: 1798698502.0882378, length: 0.08269309997558594}
+          clock: {start: 1798745626.7505138, length: 0.20832180976867676}
           changes:
           - *13
           - *14
@@ -143,7 +143,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698502.3280985, length: 0.11871194839477539}
+            clock: {start: 1798745627.5522635, length: 0.2749764919281006}
             changes:
             - *13
             - *14
@@ -168,7 +168,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698503.306936, length: 0.1247110366821289}
+            clock: {start: 1798745628.4645493, length: 0.32449913024902344}
             changes:
             - *13
             - *14
@@ -210,7 +210,7 @@ Checked:
             endings: &42 {A: *24, B: *24}
             logs: {}
             state:
-              clock: {start: 1798698502.188372, length: 0.12314152717590332}
+              clock: {start: 1798745627.099725, length: 0.42928099632263184}
               changes:
               - *13
               - *14
@@ -239,7 +239,7 @@ Checked:
             endings: *42
             logs: {}
             state:
-              clock: {start: 1798698502.4719043, length: 0.1276259422302246}
+              clock: {start: 1798745627.9023945, length: 0.2328026294708252}
               changes:
               - *13
               - *14
@@ -266,7 +266,7 @@ Checked:
             endings: *42
             logs: {}
             state:
-              clock: {start: 1798698502.6138623, length: 0.1558229923248291}
+              clock: {start: 1798745628.1725428, length: 0.20880842208862305}
               changes:
               - *13
               - *14
@@ -286,6 +286,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *8, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*10], swaps_workers: false}
@@ -308,7 +309,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698503.476726, length: 0.16171908378601074}
+              clock: {start: 1798745628.9536648, length: 0.4053769111633301}
               changes:
               - *13
               - *14
@@ -333,7 +334,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*8, [&49 {file: server.py, line: 121, function: move, is_package: false}, &48 {file: server.py, line: 156, function: do_POST, is_package: false}]], [*9, [&50 {file: server.py, line: 123, function: move, is_package: false}, *48]]]
+          traces: [[*8, [&49 {file: server.py, line: 121, function: move, is_package: false}, &48 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*9, [&50 {file: server.py, line: 123, function: move, is_package: false}, *48]]]
           naming_table: [[872832726, *49], [875268855, *50]]
         fix: Untried
   unchecked: []

@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /disable, POST /enable], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /disable, POST /enable], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/disable"
-    headers: &4 [[host, !bytes "127.0.0.1:19637"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &4 [[host, !bytes "127.0.0.1:20025"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -119,13 +119,13 @@ Checked:
         endings: &31 {A: &22 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *22}
         logs: {}
         state:
-          clock: {start: 1798698468.676289, length: 0.14395761489868164}
+          clock: {start: 1798745623.271799, length: 0.2500040531158447}
           changes: *23
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &32 [13438, 14324, 23396, 25977, 33391, 33799, 33909, 34449, 34855, 34859, 34931, 35403, 35611, 38825, 39125, 40475, 40577, 40663, 42417, 42627, 43273, 45879]
+          ports: &32 [13148, 19890, 24641, 25925, 33079, 35361, 35389, 35465, 35577, 35871, 36579, 37469, 39681, 40335, 40573, 40777, 40801, 42015, 43067, 45315, 45673, 46025]
           delay_queues: []
           has_unread_keys: false
       - plan: &51 {order: [B, A], pauses: [], swaps_workers: false}
@@ -154,7 +154,7 @@ Checked:
         endings: *31
         logs: {}
         state:
-          clock: {start: 1798698468.8566844, length: 0.1604633331298828}
+          clock: {start: 1798745623.557165, length: 0.14369845390319824}
           changes: *23
           calls: []
           violation: null
@@ -193,7 +193,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698469.0509155, length: 0.1483290195465088}
+              clock: {start: 1798745623.7895052, length: 0.2723236083984375}
               changes: *23
               calls: []
               violation: null
@@ -231,7 +231,7 @@ Checked:
         endings: *31
         logs: {}
         state:
-          clock: {start: 1798698469.431003, length: 0.13945889472961426}
+          clock: {start: 1798745624.506136, length: 0.44724297523498535}
           changes: *50
           calls: []
           violation: null
@@ -258,7 +258,7 @@ Checked:
         endings: *31
         logs: {}
         state:
-          clock: {start: 1798698469.5986605, length: 0.17507433891296387}
+          clock: {start: 1798745624.981042, length: 0.49117183685302734}
           changes: *50
           calls: []
           violation: null
@@ -289,7 +289,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698469.8077517, length: 0.1556248664855957}
+              clock: {start: 1798745625.5714874, length: 0.41719555854797363}
               changes: *50
               calls: []
               violation: null
@@ -327,7 +327,7 @@ Checked:
         endings: *31
         logs: {}
         state:
-          clock: {start: 1798698471.0717223, length: 0.20440053939819336}
+          clock: {start: 1798745628.891587, length: 0.4017598628997803}
           changes: []
           calls: []
           violation: null
@@ -354,7 +354,7 @@ Checked:
         endings: *31
         logs: {}
         state:
-          clock: {start: 1798698471.2896292, length: 0.1403512954711914}
+          clock: {start: 1798745628.3955352, length: 0.4095432758331299}
           changes: *50
           calls: []
           violation: null
@@ -385,7 +385,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698471.4549217, length: 0.1763310432434082}
+              clock: {start: 1798745629.3757634, length: 0.33631062507629395}
               changes: *50
               calls: []
               violation: null
@@ -410,7 +410,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698471.8366232, length: 0.18343114852905273}
+            clock: {start: 1798745630.1584225, length: 0.30675411224365234}
             changes: *50
             calls: []
             violation: null
@@ -430,27 +430,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698472.0388815, length: 0.15961933135986328}
-            changes: []
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *32
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *39
-          fault: null
-          steps: *76
-          events: *47
-          trace: *48
-          reached: 0
-          exchanges: *73
-          endings: *31
-          logs: {}
-          state:
-            clock: {start: 1798698472.5836344, length: 0.21042966842651367}
+            clock: {start: 1798745630.5603054, length: 0.35253047943115234}
             changes: []
             calls: []
             violation: null
@@ -487,7 +467,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698471.6602223, length: 0.14727568626403809}
+              clock: {start: 1798745629.7765536, length: 0.28819704055786133}
               changes: &89 [*83, *84]
               calls: []
               violation: null
@@ -508,7 +488,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698472.811814, length: 0.20295310020446777}
+              clock: {start: 1798745630.9762151, length: 0.3188459873199463}
               changes: *89
               calls: []
               violation: null
@@ -520,9 +500,10 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - &117 {Window: [[race, 2], {opener: *19, unaffected: []}]}
       - Schedule:
           run:
-            plan: &117 {order: [B, A], pauses: [*28], swaps_workers: false}
+            plan: &118 {order: [B, A], pauses: [*28], swaps_workers: false}
             fault: null
             steps:
             - *65
@@ -533,8 +514,8 @@ Checked:
             - *71
             - *72
             - *68
-            events: &118 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 2}, {Answered: 7}, {Ended: B}]
-            trace: &119
+            events: &119 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 2}, {Answered: 7}, {Ended: B}]
+            trace: &120
             - *90
             - *91
             - [{id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 3]
@@ -548,7 +529,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698475.114126, length: 0.16942191123962402}
+              clock: {start: 1798745635.308071, length: 0.42475438117980957}
               changes: []
               calls: []
               violation: null
@@ -573,7 +554,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698475.3006864, length: 0.18253278732299805}
+            clock: {start: 1798745635.8022592, length: 0.3797116279602051}
             changes: []
             calls: []
             violation: null
@@ -593,7 +574,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698475.5068996, length: 0.1939380168914795}
+            clock: {start: 1798745636.215836, length: 0.38924360275268555}
             changes: *50
             calls: []
             violation: null
@@ -609,10 +590,10 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*19, [&94 {file: server.py, line: 95, function: set_closed, is_package: false}, &92 {file: server.py, line: 105, function: enable, is_package: false}, &93 {file: server.py, line: 156, function: do_POST, is_package: false}]], [*20, [&95 {file: server.py, line: 96, function: set_closed, is_package: false}, *92, *93]]]
-          naming_table: &121 [[875268855, *94], [2955779371, *95]]
+          traces: [[*19, [&94 {file: server.py, line: 95, function: set_closed, is_package: false}, &92 {file: server.py, line: 105, function: enable, is_package: false}, &93 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*20, [&95 {file: server.py, line: 96, function: set_closed, is_package: false}, *92, *93]]]
+          naming_table: &122 [[875268855, *94], [2955779371, *95]]
         fix: Untried
-    - &122 [order, 4, {window_end: null, sources: {was_tried: false, traces: [], naming_table: []}, fix: Untried}]
+    - &123 [order, 4, {window_end: null, sources: {was_tried: false, traces: [], naming_table: []}, fix: Untried}]
   - operations: [[POST /disable, POST /enable], false]
     progress: *96
     background_tables: []
@@ -636,7 +617,7 @@ Checked:
         endings: *31
         logs: {}
         state:
-          clock: {start: 1798698473.1322167, length: 0.17614221572875977}
+          clock: {start: 1798745631.8903916, length: 0.3582637310028076}
           changes: &112 [*97, *98]
           calls: []
           violation: null
@@ -663,7 +644,7 @@ Checked:
         endings: *31
         logs: {}
         state:
-          clock: {start: 1798698473.318079, length: 0.17446374893188477}
+          clock: {start: 1798745631.422632, length: 0.3932528495788574}
           changes: *23
           calls: []
           violation: null
@@ -694,7 +675,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698473.5316918, length: 0.17990732192993164}
+              clock: {start: 1798745632.310533, length: 0.42213964462280273}
               changes: *23
               calls: []
               violation: null
@@ -719,7 +700,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698473.9217553, length: 0.15893006324768066}
+            clock: {start: 1798745633.2985783, length: 0.3379545211791992}
             changes: *23
             calls: []
             violation: null
@@ -739,27 +720,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698474.1039283, length: 0.12320303916931152}
-            changes: *112
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *32
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *39
-          fault: null
-          steps: *111
-          events: *47
-          trace: *48
-          reached: 0
-          exchanges: *108
-          endings: *31
-          logs: {}
-          state:
-            clock: {start: 1798698474.5938644, length: 0.16430997848510742}
+            clock: {start: 1798745633.680264, length: 0.19014787673950195}
             changes: *112
             calls: []
             violation: null
@@ -788,7 +749,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698473.7305667, length: 0.16282892227172852}
+              clock: {start: 1798745632.7875922, length: 0.4317002296447754}
               changes: &116
               - *97
               - *98
@@ -813,7 +774,7 @@ Checked:
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698474.7935889, length: 0.1287083625793457}
+              clock: {start: 1798745633.9427302, length: 0.5209751129150391}
               changes: *116
               calls: []
               violation: null
@@ -825,9 +786,10 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - *117
       - Schedule:
           run:
-            plan: *117
+            plan: *118
             fault: null
             steps:
             - *99
@@ -838,14 +800,14 @@ Checked:
             - *105
             - *106
             - *102
-            events: *118
-            trace: *119
+            events: *119
+            trace: *120
             reached: 1
             exchanges: *110
             endings: *31
             logs: {}
             state:
-              clock: {start: 1798698475.9395373, length: 0.18761157989501953}
+              clock: {start: 1798745637.2092729, length: 0.3663501739501953}
               changes: *112
               calls: []
               violation: null
@@ -870,7 +832,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698476.1483092, length: 0.16518735885620117}
+            clock: {start: 1798745637.65002, length: 0.30527353286743164}
             changes: *112
             calls: []
             violation: null
@@ -890,7 +852,7 @@ Checked:
           endings: *31
           logs: {}
           state:
-            clock: {start: 1798698476.3509154, length: 0.24267220497131348}
+            clock: {start: 1798745637.9996083, length: 0.25717735290527344}
             changes: *23
             calls: []
             violation: null
@@ -906,10 +868,10 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*19, [*94, &120 {file: server.py, line: 101, function: disable, is_package: false}, *93]], [*20, [*95, *120, *93]]]
-          naming_table: *121
+          traces: [[*19, [*94, &121 {file: server.py, line: 101, function: disable, is_package: false}, *93]], [*20, [*95, *121, *93]]]
+          naming_table: *122
         fix: Untried
-    - *122
+    - *123
   unchecked: []
   independent: []
   aborted: null

@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 3, writing: 3, merged: 0, filtered: 2, checked: ['POST /graphql like [deletes invoices]'], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 3, writing: 3, merged: 0, filtered: 2, checked: ['POST /graphql like [deletes invoices]'], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/graphql"
-    headers: &2 [[host, !bytes "127.0.0.1:19112"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 48]], &9 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:15358"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 48]], &9 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes "{\"query\": \"mutation { like }\"}"
     is_partner: false
     has_job: false
@@ -96,7 +96,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:19112"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 49]], *9]
+    headers: [[host, !bytes "127.0.0.1:15358"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 49]], *9]
     body: !bytes "{\"query\": \"mutation { touch }\"}"
     is_partner: false
     has_job: false
@@ -156,7 +156,7 @@ Checked:
         endings: &29 {A: &19 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *19}
         logs: {}
         state:
-          clock: {start: 1798686900.0772786, length: 0.44128870964050293}
+          clock: {start: 1798745699.84525, length: 0.16389203071594238}
           changes: &30
           - *20
           - *21
@@ -164,7 +164,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &31 [13356, 24267, 25587, 29123, 32817, 33873, 33951, 35327, 35589, 37157, 37353, 38035, 38261, 39879, 42741, 42863, 42969, 43581, 44255, 44747, 45127, 46013]
+          ports: &31 [15019, 16054, 24997, 26349, 33673, 33695, 33739, 33761, 34113, 34263, 35083, 35217, 36003, 36707, 37071, 37217, 38625, 38807, 40821, 42393, 43723, 45429]
           delay_queues: []
           has_unread_keys: false
       - plan: &32 {order: [B, A], pauses: [], swaps_workers: false}
@@ -187,7 +187,7 @@ Checked:
         endings: *29
         logs: {}
         state:
-          clock: {start: 1798686900.6225142, length: 0.7940101623535156}
+          clock: {start: 1798745700.04983, length: 0.34239912033081055}
           changes: *30
           calls: []
           violation: null
@@ -209,7 +209,7 @@ Checked:
           endings: *29
           logs: {}
           state:
-            clock: {start: 1798686902.357027, length: 0.8031525611877441}
+            clock: {start: 1798745700.7611885, length: 0.2085719108581543}
             changes: *30
             calls: []
             violation: null
@@ -229,7 +229,27 @@ Checked:
           endings: *29
           logs: {}
           state:
-            clock: {start: 1798686903.3420076, length: 0.47882556915283203}
+            clock: {start: 1798745701.0224607, length: 0.34110069274902344}
+            changes: *30
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *31
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *37
+          fault: null
+          steps: *38
+          events: *39
+          trace: *40
+          reached: 0
+          exchanges: *41
+          endings: *29
+          logs: {}
+          state:
+            clock: {start: 1798745702.216865, length: 0.29755353927612305}
             changes: *30
             calls: []
             violation: null
@@ -262,7 +282,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798686901.5247056, length: 0.6338660717010498}
+              clock: {start: 1798745700.4429243, length: 0.26334381103515625}
               changes: *44
               calls: []
               violation: null
@@ -283,7 +303,26 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798686903.9357185, length: 0.41100621223449707}
+              clock: {start: 1798745701.450187, length: 0.3301887512207031}
+              changes: *44
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *31
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *45
+            fault: null
+            steps: *46
+            events: *47
+            trace: *48
+            reached: 1
+            exchanges: *41
+            endings: *29
+            logs: {}
+            state:
+              clock: {start: 1798745701.8189542, length: 0.36852574348449707}
               changes: *44
               calls: []
               violation: null
@@ -295,6 +334,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *15, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*17], swaps_workers: false}
@@ -312,7 +352,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798686904.495574, length: 0.44588184356689453}
+              clock: {start: 1798745702.6356516, length: 0.49555444717407227}
               changes: *30
               calls: []
               violation: null
@@ -332,7 +372,7 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*15, [{file: server.py, line: 18, function: one, is_package: false}, &54 {file: server.py, line: 77, function: like, is_package: false}, &53 {file: server.py, line: 95, function: do_POST, is_package: false}]], [*16, [&55 {file: server.py, line: 78, function: like, is_package: false}, *53]]]
+          traces: [[*15, [{file: server.py, line: 18, function: one, is_package: false}, &54 {file: server.py, line: 78, function: like, is_package: false}, &53 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*16, [&55 {file: server.py, line: 79, function: like, is_package: false}, *53]]]
           naming_table: [[1425953286, *54], [2480167815, *55]]
         fix: Untried
   unchecked: []

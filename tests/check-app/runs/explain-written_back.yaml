@@ -1,23 +1,23 @@
 Checked:
   testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
-    tables: [books, counters, invoices, session, shelves, users]
-    indirect: []
-    routines: []
+    tables: [books, counters, invoices, loans, session, shelves, users]
+    indirect: [ensure_invoice]
+    routines: [ensure_invoice]
     committing: []
     compound: []
     notifying: []
     triggered: []
     deferred: {}
-    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
+    unique: {books: ["1:title"], counters: ["1:name"], invoices: ["1:id", "3:number"], loans: ["1:id"], session: ["1:id"], shelves: ["1:id"], users: ["1:name"]}
     cascading: []
-    neighbours: {}
+    neighbours: {loans: [shelves], shelves: [loans]}
     is_mutable: false
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /reset_total, POST /touch], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /reset_total, POST /touch], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/reset_total"
-    headers: &2 [[host, !bytes "127.0.0.1:14293"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:19944"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -114,13 +114,13 @@ Checked:
         endings: &18 {A: &13 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *13}
         logs: {}
         state:
-          clock: {start: 1798700015.825606, length: 0.10713481903076172}
+          clock: {start: 1798745660.2396612, length: 0.23871564865112305}
           changes: *14
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &19 [17756, 22052, 23573, 23731, 32901, 35761, 35815, 35915, 36301, 38021, 38327, 38391, 38929, 40401, 40497, 41963, 42071, 42081, 42173, 44017, 45041, 45177]
+          ports: &19 [15774, 15833, 21067, 24439, 37215, 37707, 37967, 38331, 38401, 39609, 39923, 40227, 41023, 41211, 41411, 41853, 42709, 43501, 43903, 44083, 45007, 46731]
           delay_queues: []
           has_unread_keys: false
       - plan: &32 {order: [B, A], pauses: [], swaps_workers: false}
@@ -137,7 +137,7 @@ Checked:
         endings: *18
         logs: {}
         state:
-          clock: {start: 1798700015.9543405, length: 0.11076712608337402}
+          clock: {start: 1798745660.5114677, length: 0.29558610916137695}
           changes: *14
           calls: []
           violation: null
@@ -160,7 +160,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700016.0834246, length: 0.12811636924743652}
+              clock: {start: 1798745660.8646889, length: 0.2552978992462158}
               changes: *14
               calls: []
               violation: null
@@ -194,7 +194,7 @@ Checked:
         endings: *18
         logs: {}
         state:
-          clock: {start: 1798700016.3852193, length: 0.10624551773071289}
+          clock: {start: 1798745661.4400096, length: 0.23917889595031738}
           changes: &40
           - *31
           - table: *1
@@ -221,7 +221,7 @@ Checked:
         endings: *18
         logs: {}
         state:
-          clock: {start: 1798700016.508358, length: 0.09150266647338867}
+          clock: {start: 1798745661.7151148, length: 0.27293968200683594}
           changes: *40
           calls: []
           violation: null
@@ -243,7 +243,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700016.7159476, length: 0.06971406936645508}
+            clock: {start: 1798745662.2475, length: 0.20868420600891113}
             changes: *40
             calls: []
             violation: null
@@ -263,7 +263,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700016.8006353, length: 0.06500434875488281}
+            clock: {start: 1798745662.5036256, length: 0.21184301376342773}
             changes: *40
             calls: []
             violation: null
@@ -283,7 +283,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700017.7127237, length: 0.09826111793518066}
+            clock: {start: 1798745663.2596655, length: 0.3163876533508301}
             changes: *40
             calls: []
             violation: null
@@ -308,7 +308,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700016.6247556, length: 0.07203984260559082}
+              clock: {start: 1798745662.0547104, length: 0.15122509002685547}
               changes: *49
               calls: []
               violation: null
@@ -329,7 +329,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700016.883306, length: 0.09152412414550781}
+              clock: {start: 1798745662.7606645, length: 0.20139288902282715}
               changes: *49
               calls: []
               violation: null
@@ -348,7 +348,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700016.9909198, length: 0.1019124984741211}
+              clock: {start: 1798745662.9879344, length: 0.24298715591430664}
               changes: *49
               calls: []
               violation: null
@@ -360,13 +360,14 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *28, unaffected: []}]}
     follow_ups:
     - - race
       - 1
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*28, [&79 {file: server.py, line: 18, function: one, is_package: false}, &54 {file: server.py, line: 86, function: touch, is_package: false}, &53 {file: server.py, line: 174, function: do_POST, is_package: false}]], [*29, [&55 {file: server.py, line: 87, function: touch, is_package: false}, *53]]]
+          traces: [[*28, [&79 {file: server.py, line: 18, function: one, is_package: false}, &54 {file: server.py, line: 86, function: touch, is_package: false}, &53 {file: server.py, line: 307, function: do_POST, is_package: false}]], [*29, [&55 {file: server.py, line: 87, function: touch, is_package: false}, *53]]]
           naming_table: [[2323093942, *54], [3274301023, *55]]
         fix: Untried
   - operations: [[POST /touch, POST /reset_total], false]
@@ -388,7 +389,7 @@ Checked:
         endings: *18
         logs: {}
         state:
-          clock: {start: 1798700017.914431, length: 0.09476304054260254}
+          clock: {start: 1798745663.9930394, length: 0.2246098518371582}
           changes: *49
           calls: []
           violation: null
@@ -411,7 +412,7 @@ Checked:
         endings: *18
         logs: {}
         state:
-          clock: {start: 1798700018.0301304, length: 0.09352493286132812}
+          clock: {start: 1798745663.7395716, length: 0.21634769439697266}
           changes: *49
           calls: []
           violation: null
@@ -438,7 +439,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700018.1488137, length: 0.12199926376342773}
+              clock: {start: 1798745664.239837, length: 0.2526733875274658}
               changes: *49
               calls: []
               violation: null
@@ -463,7 +464,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700018.3975601, length: 0.10275125503540039}
+            clock: {start: 1798745664.725882, length: 0.2729532718658447}
             changes: *49
             calls: []
             violation: null
@@ -483,7 +484,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700018.5154707, length: 0.13792848587036133}
+            clock: {start: 1798745665.0286908, length: 0.23262906074523926}
             changes: *49
             calls: []
             violation: null
@@ -503,7 +504,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700019.2079535, length: 0.12200427055358887}
+            clock: {start: 1798745665.8612719, length: 0.35498738288879395}
             changes: *49
             calls: []
             violation: null
@@ -524,7 +525,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700018.2909527, length: 0.09008383750915527}
+              clock: {start: 1798745664.5203583, length: 0.1918628215789795}
               changes: []
               calls: []
               violation: null
@@ -545,7 +546,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700018.6848495, length: 0.11478614807128906}
+              clock: {start: 1798745665.3022785, length: 0.26303863525390625}
               changes: []
               calls: []
               violation: null
@@ -564,7 +565,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700018.8073997, length: 0.14383792877197266}
+              clock: {start: 1798745665.5990584, length: 0.2478656768798828}
               changes: []
               calls: []
               violation: null
@@ -576,6 +577,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 2], {opener: *15, unaffected: []}]}
     follow_ups:
     - - race
       - 2
@@ -604,7 +606,7 @@ Checked:
         endings: *18
         logs: {}
         state:
-          clock: {start: 1798700019.4416873, length: 0.11603760719299316}
+          clock: {start: 1798745666.6075137, length: 0.1528620719909668}
           changes: &97
           - *88
           - *89
@@ -629,7 +631,7 @@ Checked:
         endings: *18
         logs: {}
         state:
-          clock: {start: 1798700019.5869975, length: 0.09473991394042969}
+          clock: {start: 1798745666.3038952, length: 0.252622127532959}
           changes: *97
           calls: []
           violation: null
@@ -651,7 +653,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700019.8488748, length: 0.14118313789367676}
+            clock: {start: 1798745667.035376, length: 0.2907218933105469}
             changes: *97
             calls: []
             violation: null
@@ -671,7 +673,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700020.0030556, length: 0.12038826942443848}
+            clock: {start: 1798745667.3542867, length: 0.29247522354125977}
             changes: *97
             calls: []
             violation: null
@@ -691,7 +693,7 @@ Checked:
           endings: *18
           logs: {}
           state:
-            clock: {start: 1798700020.7902431, length: 0.12669849395751953}
+            clock: {start: 1798745668.5525036, length: 0.4487888813018799}
             changes: *97
             calls: []
             violation: null
@@ -712,7 +714,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700019.7105622, length: 0.11724615097045898}
+              clock: {start: 1798745666.8195407, length: 0.14559316635131836}
               changes: *14
               calls: []
               violation: null
@@ -733,7 +735,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700020.1521134, length: 0.10657620429992676}
+              clock: {start: 1798745667.7056854, length: 0.27170538902282715}
               changes: *14
               calls: []
               violation: null
@@ -752,7 +754,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700020.284154, length: 0.08795595169067383}
+              clock: {start: 1798745668.0725164, length: 0.4531872272491455}
               changes: *14
               calls: []
               violation: null
@@ -764,6 +766,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *10, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*38], swaps_workers: false}
@@ -780,7 +783,7 @@ Checked:
             endings: *18
             logs: {}
             state:
-              clock: {start: 1798700020.9555986, length: 0.11398696899414062}
+              clock: {start: 1798745669.1576953, length: 0.23448872566223145}
               changes: *97
               calls: []
               violation: null

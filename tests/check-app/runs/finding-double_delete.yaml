@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
     indirect: []
@@ -34,13 +34,13 @@ Checked:
         endings: &17 {A: &9 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &8 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798676663.666215, length: 0.14893531799316406}
+          clock: {start: 1798745352.9183588, length: 0.49047374725341797}
           changes: &10 [{table: {name: posts, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: state, is_key: false, data_type: "", is_generated: false}, {name: version, is_key: false, data_type: "", is_generated: false}], quoted: public.posts, is_view: false}, row: ["1", paid, "1"], count: -1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &11 [17238, 19321, 23843, 26814, 32923, 33201, 33371, 33375, 33941, 34899, 35567, 35693, 36121, 36813, 37115, 37695, 41385, 43537, 44029, 44897, 45717, 45929]
+          ports: &11 [15911, 17242, 21588, 28416, 33109, 33191, 33277, 34339, 35645, 35685, 39915, 41377, 41757, 42483, 43165, 43223, 43307, 43463, 45719, 45919, 46147, 46295]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -56,7 +56,7 @@ Checked:
         endings: {A: *8, B: *9}
         logs: {}
         state:
-          clock: {start: 1798676663.8402536, length: 0.1637418270111084}
+          clock: {start: 1798745353.503543, length: 0.46249961853027344}
           changes: *10
           calls: []
           violation: null
@@ -75,7 +75,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676659.5101619, length: 0.11892127990722656}
+          clock: {start: 1798745348.3729296, length: 0.4431459903717041}
           changes: *10
           calls: []
           violation: null
@@ -97,7 +97,7 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798676664.1809964, length: 0.10954761505126953}
+            clock: {start: 1798745354.5928953, length: 0.4514601230621338}
             changes: *10
             calls: []
             violation: null
@@ -122,7 +122,7 @@ Checked:
             endings: &29 {A: *9, B: *9}
             logs: {}
             state:
-              clock: {start: 1798676664.026543, length: 0.136185884475708}
+              clock: {start: 1798745354.0747418, length: 0.41054844856262207}
               changes: *10
               calls: []
               violation: null
@@ -143,7 +143,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798676664.3151402, length: 0.10874199867248535}
+              clock: {start: 1798745355.1543627, length: 0.5702693462371826}
               changes: *10
               calls: []
               violation: null
@@ -162,7 +162,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798676664.4329383, length: 0.07597899436950684}
+              clock: {start: 1798745355.8200982, length: 0.5304257869720459}
               changes: *10
               calls: []
               violation: null
@@ -174,6 +174,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[double-delete, 1], {opener: *7, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*18, *21], swaps_workers: false}
@@ -190,7 +191,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798676664.5224202, length: 0.10600781440734863}
+              clock: {start: 1798745356.4887698, length: 0.5197031497955322}
               changes: *10
               calls: []
               violation: null
@@ -204,7 +205,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[double-delete, 1, {window_end: null, sources: {was_tried: true, traces: [[*18, [&34 {file: server.py, line: 228, function: double_delete, is_package: false}, {file: server.py, line: 315, function: do_POST, is_package: false}]]], naming_table: [[543133801, *34]]}, fix: Untried}]]
+    follow_ups:
+    - - double-delete
+      - 1
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*7, [{file: server.py, line: 44, function: one, is_package: false}, &35 {file: server.py, line: 226, function: double_delete, is_package: false}, &34 {file: server.py, line: 315, function: do_POST, is_package: false}]], [*18, [&36 {file: server.py, line: 228, function: double_delete, is_package: false}, *34]]]
+          naming_table: [[2117773625, *35], [543133801, *36]]
+        fix: Untried
   unchecked: []
   independent: []
   aborted: null

@@ -1,9 +1,24 @@
 Checked:
-  testbed: {versions: [MariaDB 10.11.14, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [MariaDB 10.11.14, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[find_or_create, find_or_create], false]
+  - operations: [[find_or_create, find_or_create], false]
     progress: {coverage: {run: [2, 3], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &15 {order: [A, B], pauses: [], swaps_workers: false}
@@ -22,17 +37,17 @@ Checked:
         - [{id: &6 {actor: B, label: 1189659449, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: &7 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         reached: 0
-        exchanges: &22 [&11 {slot: A, request: POST /find_or_create, status: 200, location: null, is_dropped: false, body: []}, &10 {slot: B, request: POST /find_or_create, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &22 [&11 {slot: A, request: POST /find_or_create, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &10 {slot: B, request: POST /find_or_create, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &12 {A: &2 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *2}
         logs: {}
         state:
-          clock: {start: 1798592243.6567445, length: 0.9960806369781494}
+          clock: {start: 1798745261.5545561, length: 1.2531554698944092}
           changes: [{table: &13 {name: tags, columns: [{name: id, is_key: true, data_type: bigint, is_generated: false}, {name: name, is_key: false, data_type: varchar, is_generated: false}], quoted: "`locklab`.`tags`", is_view: false}, row: ["2", sql], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &14 [15611, 15633, 22470, 29204, 34037, 34133, 34381, 35225, 36635, 36745, 37161, 37393, 38381, 39481, 40463, 40525, 40739, 41847, 41941, 44225, 45687, 46433]
+          ports: &14 [19415, 22051, 25276, 27272, 33549, 36081, 37719, 39335, 39573, 39767, 40271, 42137, 42455, 43093, 43469, 44387, 44521, 44923, 45263, 46081, 46255, 46407]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -55,7 +70,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592244.705331, length: 1.0850768089294434}
+          clock: {start: 1798745262.9064822, length: 1.0447044372558594}
           changes: [{table: *13, row: ["3", sql], count: 1}]
           calls: []
           violation: null
@@ -79,7 +94,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798592238.680123, length: 0.8006458282470703}
+          clock: {start: 1798745255.0557148, length: 2.22402024269104}
           changes: [{table: *13, row: ["1", sql], count: 1}]
           calls: []
           violation: null
@@ -104,7 +119,7 @@ Checked:
           endings: &32 {B: *2}
           logs: {}
           state:
-            clock: {start: 1798592247.37501, length: 0.656632661819458}
+            clock: {start: 1798745265.3732536, length: 0.7234196662902832}
             changes: [{table: *13, row: ["6", sql], count: 1}]
             calls: []
             violation: null
@@ -124,7 +139,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798592248.1206007, length: 0.28168249130249023}
+            clock: {start: 1798745266.2804492, length: 1.0623550415039062}
             changes: [{table: *13, row: ["7", sql], count: 1}]
             calls: []
             violation: null
@@ -153,12 +168,12 @@ Checked:
             - [{id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - [{id: &61 {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
-            exchanges: &39 [{slot: A, request: POST /find_or_create, status: 500, location: null, is_dropped: false, body: []}, *10]
+            exchanges: &39 [{slot: A, request: POST /find_or_create, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, *10]
             endings: &40 {A: &52 {has_succeeded: false, exit: null, stdout: "", stderr: ""}, B: *2}
             logs:
-              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 207, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 107, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [30/Dec/2026 00:57:27] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [31/Dec/2026 19:27:45] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798592245.890108, length: 1.4174611568450928}
+              clock: {start: 1798745264.0749705, length: 1.1633474826812744}
               changes: [{table: *13, row: ["4", sql], count: 1}]
               calls: []
               violation: null
@@ -178,30 +193,10 @@ Checked:
             exchanges: *39
             endings: *40
             logs:
-              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 207, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 107, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [30/Dec/2026 00:57:29] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [31/Dec/2026 19:27:48] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798592248.4803154, length: 1.5690882205963135}
+              clock: {start: 1798745267.4678936, length: 1.4483184814453125}
               changes: [{table: *13, row: ["8", sql], count: 1}]
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *14
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *35
-            fault: null
-            steps: *36
-            events: *37
-            trace: *38
-            reached: 1
-            exchanges: *39
-            endings: *40
-            logs:
-              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 207, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 107, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [30/Dec/2026 00:57:31] \"POST /find_or_create HTTP/1.1\" 500 -\n"
-            state:
-              clock: {start: 1798592250.099784, length: 1.8645334243774414}
-              changes: [{table: *13, row: ["10", sql], count: 1}]
               calls: []
               violation: null
               keys: []
@@ -212,6 +207,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *8, unaffected: []}]}
       - Reference:
           plan: &41 {order: [A], pauses: [], swaps_workers: false}
           fault: null
@@ -226,8 +222,8 @@ Checked:
           endings: &46 {A: *2}
           logs: {}
           state:
-            clock: {start: 1798592253.76676, length: 0.6611769199371338}
-            changes: [{table: *13, row: ["14", sql], count: 1}]
+            clock: {start: 1798745271.1046653, length: 0.6593635082244873}
+            changes: [{table: *13, row: ["12", sql], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -246,8 +242,8 @@ Checked:
           endings: *46
           logs: {}
           state:
-            clock: {start: 1798592254.679426, length: 0.5245213508605957}
-            changes: [{table: *13, row: ["15", sql], count: 1}]
+            clock: {start: 1798745271.892052, length: 0.7262265682220459}
+            changes: [{table: *13, row: ["13", sql], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -275,13 +271,13 @@ Checked:
             - [{id: *9, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             - [{id: &56 {actor: B, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
-            exchanges: &57 [*11, {slot: B, request: POST /find_or_create, status: 500, location: null, is_dropped: false, body: []}]
+            exchanges: &57 [*11, {slot: B, request: POST /find_or_create, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
             endings: &58 {A: *2, B: *52}
             logs:
-              B: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 207, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 107, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [30/Dec/2026 00:57:33] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+              B: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [31/Dec/2026 19:27:50] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798592252.0582273, length: 1.6457655429840088}
-              changes: [{table: *13, row: ["12", sql], count: 1}]
+              clock: {start: 1798745269.1115916, length: 1.8723931312561035}
+              changes: [{table: *13, row: ["10", sql], count: 1}]
               calls: []
               violation: null
               keys: []
@@ -317,10 +313,10 @@ Checked:
             exchanges: *57
             endings: *58
             logs:
-              B: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 207, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 107, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [30/Dec/2026 00:57:37] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+              B: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [31/Dec/2026 19:27:54] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798592255.336893, length: 2.0652458667755127}
-              changes: [{table: *13, row: ["16", sql], count: 1}]
+              clock: {start: 1798745272.8501627, length: 1.8041422367095947}
+              changes: [{table: *13, row: ["14", sql], count: 1}]
               calls: []
               violation: null
               keys: []
@@ -350,10 +346,10 @@ Checked:
             exchanges: *39
             endings: *40
             logs:
-              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 207, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 107, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [30/Dec/2026 00:57:40] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.IntegrityError: (1062, \"Duplicate entry 'sql' for key 'name'\")\n127.0.0.1 - - [31/Dec/2026 19:27:58] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798592259.122737, length: 1.771606206893921}
-              changes: [{table: *13, row: ["20", sql], count: 1}]
+              clock: {start: 1798745276.4516926, length: 2.320101022720337}
+              changes: [{table: *13, row: ["18", sql], count: 1}]
               calls: []
               violation: null
               keys: []
@@ -372,7 +368,7 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[*8, [{file: server.py, line: 43, function: one, is_package: false}, &63 {file: server.py, line: 106, function: find_or_create, is_package: false}, &62 {file: server.py, line: 207, function: do_POST, is_package: false}]], [*33, [&64 {file: server.py, line: 107, function: find_or_create, is_package: false}, *62]]]
+          traces: [[*8, [{file: server.py, line: 44, function: one, is_package: false}, &63 {file: server.py, line: 121, function: find_or_create, is_package: false}, &62 {file: server.py, line: 315, function: do_POST, is_package: false}]], [*33, [&64 {file: server.py, line: 122, function: find_or_create, is_package: false}, *62]]]
           naming_table: [[1189659449, *63], [3171763663, *64]]
         fix: Untried
   unchecked: []

@@ -35,7 +35,7 @@ Checked:
         endings: &12 {A: &4 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798700790.1946971, length: 0.1717994213104248}
+          clock: {start: 1798745241.8200157, length: 0.3471226692199707}
           changes: &13
           - &50
             table: &5
@@ -59,7 +59,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &14 [13370, 13757, 20248, 24199, 33435, 34133, 34773, 35393, 37577, 38447, 38833, 39729, 40247, 41169, 42215, 42427, 43335, 43533, 44267, 44907, 45637, 46833]
+          ports: &14 [15207, 18167, 20818, 21752, 33363, 33739, 34615, 34623, 38925, 39025, 39135, 40771, 40993, 41271, 42831, 43077, 44077, 44353, 44869, 45149, 45679, 46581]
           delay_queues: []
           has_unread_keys: false
       - plan: &25 {order: [B, A], pauses: [], swaps_workers: false}
@@ -76,7 +76,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798700790.3992, length: 0.13909125328063965}
+          clock: {start: 1798745242.2252696, length: 0.32677626609802246}
           changes: *13
           calls: []
           violation: null
@@ -95,7 +95,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798700785.99162, length: 0.13762617111206055}
+          clock: {start: 1798745237.2001462, length: 0.5588855743408203}
           changes: *13
           calls: []
           violation: null
@@ -118,7 +118,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798700790.5781493, length: 0.12604832649230957}
+              clock: {start: 1798745242.640061, length: 0.42162585258483887}
               changes: *13
               calls: []
               violation: null
@@ -160,7 +160,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798700795.1176705, length: 0.13777971267700195}
+          clock: {start: 1798745247.879827, length: 0.3426225185394287}
           changes: &36 [{table: &24 {name: totals, columns: [{name: buyer, is_key: true, data_type: "", is_generated: false}, {name: total, is_key: false, data_type: "", is_generated: false}], quoted: public.totals, is_view: false}, row: ["1", "200"], count: 1}, &52 {table: *24, row: ["2", "200"], count: 1}]
           calls: []
           violation: null
@@ -191,7 +191,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798700795.284184, length: 0.15169072151184082}
+          clock: {start: 1798745248.2665308, length: 0.42349720001220703}
           changes: *36
           calls: []
           violation: null
@@ -210,7 +210,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798700790.9626124, length: 0.12897491455078125}
+          clock: {start: 1798745243.4431038, length: 0.37313270568847656}
           changes: *36
           calls: []
           violation: null
@@ -239,7 +239,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798700795.4506407, length: 0.08783197402954102}
+              clock: {start: 1798745248.782099, length: 0.7142996788024902}
               changes: *36
               calls: []
               violation: null
@@ -279,7 +279,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798700795.561527, length: 0.08103513717651367}
+          clock: {start: 1798745249.6131504, length: 0.48188042640686035}
           changes: &63
           - *50
           - &79
@@ -319,7 +319,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798700795.6542947, length: 0.10052800178527832}
+          clock: {start: 1798745250.155616, length: 0.3207690715789795}
           changes: *63
           calls: []
           violation: null
@@ -341,7 +341,7 @@ Checked:
           endings: *12
           logs: {}
           state:
-            clock: {start: 1798700795.8827965, length: 0.10387516021728516}
+            clock: {start: 1798745251.0377495, length: 0.5505943298339844}
             changes: *63
             calls: []
             violation: null
@@ -361,7 +361,7 @@ Checked:
           endings: *12
           logs: {}
           state:
-            clock: {start: 1798700796.0049033, length: 0.12824773788452148}
+            clock: {start: 1798745251.6628764, length: 0.7331554889678955}
             changes: *63
             calls: []
             violation: null
@@ -392,7 +392,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798700795.7871559, length: 0.07894659042358398}
+              clock: {start: 1798745250.5590158, length: 0.4018421173095703}
               changes: &84
               - *50
               - *79
@@ -418,7 +418,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798700796.169095, length: 0.12000250816345215}
+              clock: {start: 1798745252.5265827, length: 0.6210248470306396}
               changes: *84
               calls: []
               violation: null
@@ -430,6 +430,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *8, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*29], swaps_workers: false}
@@ -452,7 +453,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798700796.324697, length: 0.14353418350219727}
+              clock: {start: 1798745253.3085966, length: 0.49599194526672363}
               changes:
               - *50
               - *79
@@ -478,9 +479,10 @@ Checked:
         sources:
           was_tried: true
           traces:
-          - [*28, &86 [{file: server.py, line: 44, function: one, is_package: false}, &87 {file: server.py, line: 108, function: null, is_package: false}, &88 {file: server.py, line: 108, function: total, is_package: false}, {file: server.py, line: 315, function: do_POST, is_package: false}]]
-          - [*29, *86]
-          naming_table: [&89 [808591729, *87], &90 [808591729, *88], *89, *90]
+          - [*8, [&88 {file: server.py, line: 103, function: transfer, is_package: false}, &86 {file: server.py, line: 315, function: do_POST, is_package: false}]]
+          - [*28, &87 [{file: server.py, line: 44, function: one, is_package: false}, &89 {file: server.py, line: 108, function: null, is_package: false}, &90 {file: server.py, line: 108, function: total, is_package: false}, *86]]
+          - [*29, *87]
+          naming_table: [[3075219141, *88], &91 [808591729, *89], &92 [808591729, *90], *91, *92]
         fix: Untried
   unchecked: []
   independent: []

@@ -1,22 +1,37 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[session_user, session_user], false]
+  - operations: [[session_user, session_user], false]
     progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 15]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &25 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps: &26
-        - &31 {slot: A, statement: &2 {Sql: [['UPDATE accounts SET balance = balance + 5 WHERE id = current_setting(''app.id'')::int + 1', []]]}, preamble: [], settings: 7677105077029876358, session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &32 {slot: A, statement: &3 {Sql: [['INSERT INTO totals SELECT id, balance FROM accounts WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [BEGIN], settings: 1513310147199761705, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &33 {slot: A, statement: &4 {Sql: [['UPDATE accounts SET balance = 0 WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [], settings: 1513310147199761705, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &38 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1513310147199761705, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &34 {slot: B, statement: *2, preamble: [], settings: 3998551480648762443, session: {Sql: 2}, stage: Delivered, reply: &8 {Written: {matched: 0, changed: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &35 {slot: B, statement: *3, preamble: [BEGIN], settings: 1630661197935038366, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &36 {slot: B, statement: *4, preamble: [], settings: 1630661197935038366, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &37 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1630661197935038366, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &31 {slot: A, statement: &2 {Sql: [['UPDATE accounts SET balance = balance + 5 WHERE id = current_setting(''app.id'')::int + 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &32 {slot: A, statement: &3 {Sql: [['INSERT INTO totals SELECT id, balance FROM accounts WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &33 {slot: A, statement: &4 {Sql: [['UPDATE accounts SET balance = 0 WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &38 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &34 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &8 {Written: {matched: 0, changed: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &36 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &37 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &27 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
         trace: &28
         - &39 [{id: &13 {actor: A, label: 1266734103, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -28,11 +43,11 @@ Checked:
         - [{id: &11 {actor: B, label: 3922283076, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &12 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
-        exchanges: &29 [&18 {slot: A, request: 'POST /session_user?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &17 {slot: B, request: 'POST /session_user?buyer=2', status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &29 [&18 {slot: A, request: 'POST /session_user?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &17 {slot: B, request: 'POST /session_user?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &19 {A: &5 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *5}
         logs: {}
         state:
-          clock: {start: 1798625274.7746096, length: 0.24901556968688965}
+          clock: {start: 1798745480.871034, length: 0.5496490001678467}
           changes: &30
           - &20
             table: &6
@@ -60,20 +75,20 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &24 [12591, 12603, 19123, 29712, 32991, 33247, 33993, 35619, 35849, 36089, 36587, 37319, 37775, 38683, 38881, 39461, 39563, 40089, 41959, 43217, 43921, 46687]
+          ports: &24 [12893, 25801, 27353, 28017, 34167, 34853, 34871, 37015, 38109, 39147, 39399, 39415, 41747, 42203, 42659, 44457, 44755, 44871, 45627, 45875, 46389, 46861]
           delay_queues: []
           has_unread_keys: false
       - plan: &41 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps: &42
-        - &47 {slot: B, statement: *2, preamble: [], settings: 3998551480648762443, session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &48 {slot: B, statement: *3, preamble: [BEGIN], settings: 1630661197935038366, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &49 {slot: B, statement: *4, preamble: [], settings: 1630661197935038366, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &54 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1630661197935038366, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &50 {slot: A, statement: *2, preamble: [], settings: 7677105077029876358, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &51 {slot: A, statement: *3, preamble: [BEGIN], settings: 1513310147199761705, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &52 {slot: A, statement: *4, preamble: [], settings: 1513310147199761705, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &53 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1513310147199761705, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &47 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &48 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &49 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &54 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &50 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &51 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &52 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &53 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &43 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace: &44
         - &55 [{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -89,7 +104,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798625275.0473728, length: 0.26586294174194336}
+          clock: {start: 1798745481.5422058, length: 0.9095356464385986}
           changes: &46
           - *20
           - *21
@@ -116,7 +131,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798625270.5015523, length: 0.18923687934875488}
+          clock: {start: 1798745475.9015465, length: 0.786306619644165}
           changes: *30
           calls: []
           violation: null
@@ -155,7 +170,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625275.3669362, length: 0.21679306030273438}
+              clock: {start: 1798745482.7050695, length: 0.6678304672241211}
               changes: *30
               calls: []
               violation: null
@@ -180,7 +195,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798625276.3147428, length: 0.2252204418182373}
+            clock: {start: 1798745486.6795576, length: 0.7132441997528076}
             changes: *46
             calls: []
             violation: null
@@ -200,7 +215,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798625276.5807724, length: 0.27654004096984863}
+            clock: {start: 1798745487.584469, length: 0.8443284034729004}
             changes: *30
             calls: []
             violation: null
@@ -237,7 +252,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625275.9620414, length: 0.30313920974731445}
+              clock: {start: 1798745485.6192558, length: 0.880321741104126}
               changes: &63
               - *20
               - *21
@@ -252,7 +267,7 @@ Checked:
               ports: *24
               delay_queues: []
               has_unread_keys: false
-          number: 3
+          number: 4
           replays:
           - plan: *59
             fault: null
@@ -264,7 +279,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625276.8884807, length: 0.2583954334259033}
+              clock: {start: 1798745488.6092858, length: 0.5274660587310791}
               changes: *63
               calls: []
               violation: null
@@ -276,6 +291,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 4], {opener: *10, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*12], swaps_workers: false}
@@ -296,7 +312,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625277.211598, length: 0.3098742961883545}
+              clock: {start: 1798745490.042935, length: 0.4252607822418213}
               changes: *46
               calls: []
               violation: null
@@ -305,7 +321,7 @@ Checked:
               ports: *24
               delay_queues: []
               has_unread_keys: false
-          number: 4
+          number: 5
           replays: []
           controls: []
           has_late_job: false
@@ -338,7 +354,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625277.8701172, length: 0.26549363136291504}
+              clock: {start: 1798745490.6077511, length: 0.5126664638519287}
               changes: *30
               calls: []
               violation: null
@@ -363,7 +379,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798625278.515808, length: 0.19659113883972168}
+            clock: {start: 1798745491.7696555, length: 0.46152257919311523}
             changes: *30
             calls: []
             violation: null
@@ -383,7 +399,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798625278.7389946, length: 0.2577369213104248}
+            clock: {start: 1798745492.3596005, length: 0.6810030937194824}
             changes: *46
             calls: []
             violation: null
@@ -408,7 +424,7 @@ Checked:
           endings: &77 {A: *5}
           logs: {}
           state:
-            clock: {start: 1798625284.3866296, length: 0.1344919204711914}
+            clock: {start: 1798745511.297091, length: 0.2917776107788086}
             changes: &78
             - *20
             - *21
@@ -435,7 +451,7 @@ Checked:
           endings: *77
           logs: {}
           state:
-            clock: {start: 1798625284.5439398, length: 0.1050102710723877}
+            clock: {start: 1798745511.690708, length: 0.33794713020324707}
             changes: *78
             calls: []
             violation: null
@@ -459,7 +475,7 @@ Checked:
           endings: &84 {B: *5}
           logs: {}
           state:
-            clock: {start: 1798625285.1411154, length: 0.139479398727417}
+            clock: {start: 1798745513.0293212, length: 0.24720549583435059}
             changes: &85
             - *57
             - *22
@@ -482,7 +498,7 @@ Checked:
           endings: *84
           logs: {}
           state:
-            clock: {start: 1798625285.322048, length: 0.10154271125793457}
+            clock: {start: 1798745513.3397932, length: 0.3016092777252197}
             changes: *85
             calls: []
             violation: null
@@ -493,12 +509,12 @@ Checked:
             has_unread_keys: false
     follow_ups:
     - - race
-      - 3
+      - 4
       - window_end: UPDATE accounts SET balance = 0 WHERE id = current_setting('app.id')::int
         sources:
           was_tried: true
           traces:
-          - [*10, [&88 {file: server.py, line: 297, function: pay_out, is_package: false}, &86 {file: server.py, line: 284, function: session_user, is_package: false}, &87 {file: server.py, line: 307, function: do_POST, is_package: false}]]
+          - [*10, [&88 {file: server.py, line: 297, function: pay_out, is_package: false}, &86 {file: server.py, line: 284, function: session_user, is_package: false}, &87 {file: server.py, line: 315, function: do_POST, is_package: false}]]
           - [*11, [&89 {file: server.py, line: 298, function: pay_out, is_package: false}, *86, *87]]
           naming_table: [[1407709646, *88], [3922283076, *89]]
         fix: {Tried: [Serializable, {Partial: leftover}]}

@@ -1,22 +1,37 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[startup_user, startup_user], false]
+  - operations: [[startup_user, startup_user], false]
     progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 15]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &25 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps: &26
-        - &31 {slot: A, statement: &2 {Sql: [['UPDATE accounts SET balance = balance + 5 WHERE id = current_setting(''app.id'')::int + 1', []]]}, preamble: [], settings: 8791715796522228153, session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &32 {slot: A, statement: &3 {Sql: [['INSERT INTO totals SELECT id, balance FROM accounts WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [BEGIN], settings: 8791715796522228153, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &33 {slot: A, statement: &4 {Sql: [['UPDATE accounts SET balance = 0 WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [], settings: 8791715796522228153, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &38 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 8791715796522228153, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &34 {slot: B, statement: *2, preamble: [], settings: 1841349021013306603, session: {Sql: 2}, stage: Delivered, reply: &8 {Written: {matched: 0, changed: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &35 {slot: B, statement: *3, preamble: [BEGIN], settings: 1841349021013306603, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &36 {slot: B, statement: *4, preamble: [], settings: 1841349021013306603, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &37 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1841349021013306603, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &31 {slot: A, statement: &2 {Sql: [['UPDATE accounts SET balance = balance + 5 WHERE id = current_setting(''app.id'')::int + 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &32 {slot: A, statement: &3 {Sql: [['INSERT INTO totals SELECT id, balance FROM accounts WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &33 {slot: A, statement: &4 {Sql: [['UPDATE accounts SET balance = 0 WHERE id = current_setting(''app.id'')::int', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &38 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &34 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &8 {Written: {matched: 0, changed: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &36 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &37 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &27 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}]
         trace: &28
         - &39 [{id: &13 {actor: A, label: 1266734103, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -28,11 +43,11 @@ Checked:
         - [{id: &11 {actor: B, label: 3922283076, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &12 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
-        exchanges: &29 [&18 {slot: A, request: 'POST /startup_user?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &17 {slot: B, request: 'POST /startup_user?buyer=2', status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &29 [&18 {slot: A, request: 'POST /startup_user?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &17 {slot: B, request: 'POST /startup_user?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &19 {A: &5 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *5}
         logs: {}
         state:
-          clock: {start: 1798625274.5955327, length: 0.3532407283782959}
+          clock: {start: 1798745492.0976994, length: 0.7910201549530029}
           changes: &30
           - &20
             table: &6
@@ -60,20 +75,20 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &24 [15679, 23378, 27096, 27169, 33223, 33697, 34703, 35649, 35801, 37327, 38175, 40105, 40793, 41247, 41333, 42407, 42417, 43681, 44037, 45855, 45967, 46153]
+          ports: &24 [12200, 21267, 24175, 29051, 33109, 33133, 36145, 36279, 37459, 41779, 42497, 42733, 43291, 43427, 43507, 43739, 44227, 44257, 44393, 44569, 45361, 46785]
           delay_queues: []
           has_unread_keys: false
       - plan: &41 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps: &42
-        - &47 {slot: B, statement: *2, preamble: [], settings: 1841349021013306603, session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &48 {slot: B, statement: *3, preamble: [BEGIN], settings: 1841349021013306603, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &49 {slot: B, statement: *4, preamble: [], settings: 1841349021013306603, session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &54 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 1841349021013306603, session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &50 {slot: A, statement: *2, preamble: [], settings: 8791715796522228153, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &51 {slot: A, statement: *3, preamble: [BEGIN], settings: 8791715796522228153, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &52 {slot: A, statement: *4, preamble: [], settings: 8791715796522228153, session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &53 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], settings: 8791715796522228153, session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &47 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &48 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &49 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &54 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &50 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &51 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &52 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &53 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &43 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace: &44
         - &55 [{id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
@@ -89,7 +104,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798625274.9965148, length: 0.38219189643859863}
+          clock: {start: 1798745492.9787743, length: 0.7000491619110107}
           changes: &46
           - *20
           - *21
@@ -116,7 +131,7 @@ Checked:
         endings: *19
         logs: {}
         state:
-          clock: {start: 1798625270.2182498, length: 0.3428480625152588}
+          clock: {start: 1798745486.6929193, length: 1.337467908859253}
           changes: *30
           calls: []
           violation: null
@@ -155,7 +170,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625275.4341836, length: 0.3596687316894531}
+              clock: {start: 1798745493.807454, length: 0.6096720695495605}
               changes: *30
               calls: []
               violation: null
@@ -180,7 +195,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798625276.729177, length: 0.27883148193359375}
+            clock: {start: 1798745497.7806458, length: 1.240077018737793}
             changes: *46
             calls: []
             violation: null
@@ -200,7 +215,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798625277.0342088, length: 0.43434572219848633}
+            clock: {start: 1798745499.1589494, length: 0.5856258869171143}
             changes: *30
             calls: []
             violation: null
@@ -237,7 +252,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625276.274351, length: 0.42525148391723633}
+              clock: {start: 1798745496.643119, length: 0.9985740184783936}
               changes: &63
               - *20
               - *21
@@ -252,7 +267,7 @@ Checked:
               ports: *24
               delay_queues: []
               has_unread_keys: false
-          number: 3
+          number: 4
           replays:
           - plan: *59
             fault: null
@@ -264,7 +279,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625277.4979472, length: 0.38271069526672363}
+              clock: {start: 1798745499.8417602, length: 0.9550738334655762}
               changes: *63
               calls: []
               violation: null
@@ -276,6 +291,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 4], {opener: *10, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*12], swaps_workers: false}
@@ -296,7 +312,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625277.9121366, length: 0.4610166549682617}
+              clock: {start: 1798745502.5606868, length: 1.1966440677642822}
               changes: *46
               calls: []
               violation: null
@@ -305,7 +321,7 @@ Checked:
               ports: *24
               delay_queues: []
               has_unread_keys: false
-          number: 4
+          number: 5
           replays: []
           controls: []
           has_late_job: false
@@ -338,7 +354,7 @@ Checked:
             endings: *19
             logs: {}
             state:
-              clock: {start: 1798625278.9110737, length: 0.3671393394470215}
+              clock: {start: 1798745503.935504, length: 1.0374810695648193}
               changes: *30
               calls: []
               violation: null
@@ -363,7 +379,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798625279.7722971, length: 0.2865025997161865}
+            clock: {start: 1798745506.2736847, length: 0.9810030460357666}
             changes: *30
             calls: []
             violation: null
@@ -383,7 +399,7 @@ Checked:
           endings: *19
           logs: {}
           state:
-            clock: {start: 1798625280.097439, length: 0.3254256248474121}
+            clock: {start: 1798745507.3675265, length: 0.8008239269256592}
             changes: *46
             calls: []
             violation: null
@@ -408,7 +424,7 @@ Checked:
           endings: &77 {A: *5}
           logs: {}
           state:
-            clock: {start: 1798625286.2601316, length: 0.1255180835723877}
+            clock: {start: 1798745528.2550118, length: 0.4183840751647949}
             changes: &78
             - *20
             - *21
@@ -435,7 +451,7 @@ Checked:
           endings: *77
           logs: {}
           state:
-            clock: {start: 1798625286.4069793, length: 0.10457158088684082}
+            clock: {start: 1798745528.8078425, length: 0.5929043292999268}
             changes: *78
             calls: []
             violation: null
@@ -459,7 +475,7 @@ Checked:
           endings: &84 {B: *5}
           logs: {}
           state:
-            clock: {start: 1798625286.9672236, length: 0.1042792797088623}
+            clock: {start: 1798745530.9161656, length: 0.401322603225708}
             changes: &85
             - *57
             - *22
@@ -482,7 +498,7 @@ Checked:
           endings: *84
           logs: {}
           state:
-            clock: {start: 1798625287.09838, length: 0.10468196868896484}
+            clock: {start: 1798745531.5290198, length: 0.3235440254211426}
             changes: *85
             calls: []
             violation: null
@@ -493,12 +509,12 @@ Checked:
             has_unread_keys: false
     follow_ups:
     - - race
-      - 3
+      - 4
       - window_end: UPDATE accounts SET balance = 0 WHERE id = current_setting('app.id')::int
         sources:
           was_tried: true
           traces:
-          - [*10, [&88 {file: server.py, line: 297, function: pay_out, is_package: false}, &86 {file: server.py, line: 289, function: startup_user, is_package: false}, &87 {file: server.py, line: 307, function: do_POST, is_package: false}]]
+          - [*10, [&88 {file: server.py, line: 297, function: pay_out, is_package: false}, &86 {file: server.py, line: 289, function: startup_user, is_package: false}, &87 {file: server.py, line: 315, function: do_POST, is_package: false}]]
           - [*11, [&89 {file: server.py, line: 298, function: pay_out, is_package: false}, *86, *87]]
           naming_table: [[1407709646, *88], [3922283076, *89]]
         fix: {Tried: [Serializable, {Partial: leftover}]}

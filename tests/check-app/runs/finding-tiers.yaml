@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
     indirect: []
@@ -35,7 +35,7 @@ Checked:
         endings: &15 {A: &3 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *3}
         logs: {}
         state:
-          clock: {start: 1798676672.0112596, length: 0.07422924041748047}
+          clock: {start: 1798745367.8239424, length: 0.5249583721160889}
           changes: &16
           - &31
             table: &4
@@ -52,7 +52,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &17 [13481, 17636, 23599, 28994, 33665, 33819, 34667, 36019, 37047, 37455, 38985, 38991, 40067, 40189, 40853, 41027, 43217, 43791, 43851, 45009, 45367, 46023]
+          ports: &17 [22299, 26874, 29442, 29821, 33767, 33813, 35061, 35157, 35503, 36251, 36571, 39823, 39825, 40293, 40559, 41661, 42575, 42735, 43409, 44351, 45433, 46063]
           delay_queues: []
           has_unread_keys: false
       - plan: &23 {order: [B, A], pauses: [], swaps_workers: false}
@@ -69,7 +69,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676672.0945911, length: 0.08301186561584473}
+          clock: {start: 1798745368.4753582, length: 0.49256086349487305}
           changes: *16
           calls: []
           violation: null
@@ -88,7 +88,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676667.906955, length: 0.07963323593139648}
+          clock: {start: 1798745363.3277454, length: 0.40364789962768555}
           changes: *16
           calls: []
           violation: null
@@ -110,7 +110,7 @@ Checked:
           endings: *15
           logs: {}
           state:
-            clock: {start: 1798676672.273718, length: 0.07879185676574707}
+            clock: {start: 1798745369.295625, length: 0.5985558032989502}
             changes: *16
             calls: []
             violation: null
@@ -130,7 +130,7 @@ Checked:
           endings: *15
           logs: {}
           state:
-            clock: {start: 1798676672.3668985, length: 0.07309651374816895}
+            clock: {start: 1798745370.0696495, length: 0.5007815361022949}
             changes: *16
             calls: []
             violation: null
@@ -155,7 +155,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676672.191182, length: 0.07162666320800781}
+              clock: {start: 1798745369.0035849, length: 0.20608806610107422}
               changes: &36
               - *31
               - table: *4
@@ -180,7 +180,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676672.4513142, length: 0.06188321113586426}
+              clock: {start: 1798745370.7017074, length: 0.4784514904022217}
               changes: *36
               calls: []
               violation: null
@@ -192,6 +192,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *11, unaffected: []}]}
     follow_ups:
     - - race
       - 1
@@ -228,7 +229,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676676.6139772, length: 0.06856179237365723}
+          clock: {start: 1798745376.305851, length: 0.6347739696502686}
           changes: &53
           - *31
           - table: *4
@@ -263,7 +264,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676676.6913252, length: 0.06604790687561035}
+          clock: {start: 1798745377.0468993, length: 0.8172049522399902}
           changes: *53
           calls: []
           violation: null
@@ -282,7 +283,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676672.524066, length: 0.07328534126281738}
+          clock: {start: 1798745371.3448749, length: 0.8637897968292236}
           changes: *53
           calls: []
           violation: null
@@ -304,7 +305,7 @@ Checked:
           endings: *15
           logs: {}
           state:
-            clock: {start: 1798676676.843061, length: 0.06633758544921875}
+            clock: {start: 1798745378.739628, length: 0.745290994644165}
             changes: *53
             calls: []
             violation: null
@@ -324,7 +325,7 @@ Checked:
           endings: *15
           logs: {}
           state:
-            clock: {start: 1798676676.919838, length: 0.06971168518066406}
+            clock: {start: 1798745379.6035633, length: 0.6247777938842773}
             changes: *53
             calls: []
             violation: null
@@ -357,7 +358,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676676.7673862, length: 0.06583023071289062}
+              clock: {start: 1798745378.0288758, length: 0.6294252872467041}
               changes: &71
               - *31
               - table: *4
@@ -382,7 +383,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676676.9982235, length: 0.07318401336669922}
+              clock: {start: 1798745380.351983, length: 0.45291757583618164}
               changes: *71
               calls: []
               violation: null
@@ -394,9 +395,10 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *48, unaffected: []}]}
       - Schedule:
           run:
-            plan: &125 {order: [A, B], pauses: [*50], swaps_workers: false}
+            plan: &124 {order: [A, B], pauses: [*50], swaps_workers: false}
             fault: null
             steps:
             - *62
@@ -405,20 +407,20 @@ Checked:
             - *72
             - *73
             - *64
-            events: &128 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
+            events: &127 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
             trace:
             - *66
             - *74
             - [*75, 3]
             - [*76, 4]
-            - &132 [*77, 2]
+            - &131 [*77, 2]
             - [{id: *47, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: *57
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676677.0810812, length: 0.07862019538879395}
+              clock: {start: 1798745380.9311547, length: 0.6133766174316406}
               changes: *71
               calls: []
               violation: null
@@ -457,7 +459,7 @@ Checked:
         events: &98 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}]
         trace: &99
         - &111 [{id: &91 {actor: A, label: 1189659449, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &129 [{id: &110 {actor: A, label: 3171763663, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &128 [{id: &110 {actor: A, label: 3171763663, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - *82
         - [{id: &89 {actor: B, label: 1189659449, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - &173 [*83, 4]
@@ -466,7 +468,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676681.3797424, length: 0.07371187210083008}
+          clock: {start: 1798745386.8009737, length: 0.34079670906066895}
           changes: [{table: &95 {name: tags, columns: [*84, {name: name, is_key: false, data_type: "", is_generated: false}], quoted: public.tags, is_view: false}, row: ["2", sql], count: 1}]
           calls: []
           violation: null
@@ -495,7 +497,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676681.4622183, length: 0.06723713874816895}
+          clock: {start: 1798745387.2254078, length: 0.42019081115722656}
           changes: [{table: *95, row: ["3", sql], count: 1}]
           calls: []
           violation: null
@@ -510,7 +512,7 @@ Checked:
         - *96
         - *97
         - *65
-        - {slot: B, statement: *81, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &145 {Rows: {columns: [id], first: ["1"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *81, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &144 {Rows: {columns: [id], first: ["1"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *64
         events: *98
         trace: *99
@@ -519,7 +521,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676677.2937381, length: 0.06751513481140137}
+          clock: {start: 1798745382.2468126, length: 0.4672245979309082}
           changes: [{table: *95, row: ["1", sql], count: 1}]
           calls: []
           violation: null
@@ -544,7 +546,7 @@ Checked:
           endings: &109 {B: *3}
           logs: {}
           state:
-            clock: {start: 1798676681.7624748, length: 0.03649306297302246}
+            clock: {start: 1798745388.663462, length: 0.2218167781829834}
             changes: [{table: *95, row: ["6", sql], count: 1}]
             calls: []
             violation: null
@@ -564,7 +566,7 @@ Checked:
           endings: *109
           logs: {}
           state:
-            clock: {start: 1798676681.8078134, length: 0.03755664825439453}
+            clock: {start: 1798745388.9331315, length: 0.18736934661865234}
             changes: [{table: *95, row: ["7", sql], count: 1}]
             calls: []
             violation: null
@@ -579,26 +581,26 @@ Checked:
             fault: null
             steps: &114
             - *96
-            - {slot: A, statement: *86, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &127 {Error: {message: duplicate key value violates unique constraint "tags_name_key", conflict: Constraint}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &126 {slot: B, statement: *81, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *85, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *86, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &126 {Error: {message: duplicate key value violates unique constraint "tags_name_key", conflict: Constraint}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &125 {slot: B, statement: *81, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *85, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *86, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *64
             - {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: *69
             trace: &115
             - *111
-            - &136 [&130 {id: *89, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &140 [&131 {id: *103, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &135 [&129 {id: *89, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &139 [&130 {id: *103, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - *112
             - [{id: *110, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: &142 {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - [{id: &141 {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: &116 [{slot: A, request: POST /find_or_create, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, *93]
-            endings: &117 {A: &133 {has_succeeded: false, exit: null, stdout: "", stderr: ""}, B: *3}
-            logs: &118
-              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 00:24:41] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+            endings: &117 {A: &132 {has_succeeded: false, exit: null, stdout: "", stderr: ""}, B: *3}
+            logs:
+              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 19:29:48] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798676681.540562, length: 0.2143557071685791}
+              clock: {start: 1798745387.7486796, length: 0.8637595176696777}
               changes: [{table: *95, row: ["4", sql], count: 1}]
               calls: []
               violation: null
@@ -617,9 +619,10 @@ Checked:
             reached: 1
             exchanges: *116
             endings: *117
-            logs: *118
+            logs:
+              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 19:29:49] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798676681.8565671, length: 0.2241048812866211}
+              clock: {start: 1798745389.1905773, length: 0.43492722511291504}
               changes: [{table: *95, row: ["8", sql], count: 1}]
               calls: []
               violation: null
@@ -631,21 +634,22 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *91, unaffected: []}]}
       - Reference:
-          plan: &119 {order: [A], pauses: [], swaps_workers: false}
+          plan: &118 {order: [A], pauses: [], swaps_workers: false}
           fault: null
-          steps: &120
+          steps: &119
           - *96
           - *97
           - *65
-          events: &121 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
-          trace: &122 [[{id: *91, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *110, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *50, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
+          events: &120 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
+          trace: &121 [[{id: *91, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *110, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *50, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
           reached: 0
-          exchanges: &123 [*94]
-          endings: &124 {A: *3}
+          exchanges: &122 [*94]
+          endings: &123 {A: *3}
           logs: {}
           state:
-            clock: {start: 1798676682.3353426, length: 0.03608369827270508}
+            clock: {start: 1798745390.360723, length: 0.19106793403625488}
             changes: [{table: *95, row: ["12", sql], count: 1}]
             calls: []
             violation: null
@@ -655,17 +659,17 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: *119
+          plan: *118
           fault: null
-          steps: *120
-          events: *121
-          trace: *122
+          steps: *119
+          events: *120
+          trace: *121
           reached: 0
-          exchanges: *123
-          endings: *124
+          exchanges: *122
+          endings: *123
           logs: {}
           state:
-            clock: {start: 1798676682.380994, length: 0.03630995750427246}
+            clock: {start: 1798745390.6488137, length: 0.24482965469360352}
             changes: [{table: *95, row: ["13", sql], count: 1}]
             calls: []
             violation: null
@@ -676,30 +680,30 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: *125
+            plan: *124
             fault: null
             steps:
             - *96
             - *97
             - *65
-            - *126
-            - &134 {slot: B, statement: *86, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *127, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &135 {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: *128
+            - *125
+            - &133 {slot: B, statement: *86, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *126, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &134 {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: *127
             trace:
             - *111
-            - *129
-            - [*130, 3]
-            - [*131, 4]
-            - *132
-            - [{id: &137 {actor: B, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            - *128
+            - [*129, 3]
+            - [*130, 4]
+            - *131
+            - [{id: &136 {actor: B, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
-            exchanges: &138 [*94, {slot: B, request: POST /find_or_create, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
-            endings: &139 {A: *3, B: *133}
+            exchanges: &137 [*94, {slot: B, request: POST /find_or_create, status: 500, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+            endings: &138 {A: *3, B: *132}
             logs:
-              B: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 00:24:42] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+              B: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 19:29:50] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798676682.091513, length: 0.23557066917419434}
+              clock: {start: 1798745389.7127845, length: 0.5953493118286133}
               changes: [{table: *95, row: ["10", sql], count: 1}]
               calls: []
               violation: null
@@ -720,25 +724,25 @@ Checked:
             steps:
             - *96
             - *97
-            - *126
-            - *134
+            - *125
+            - *133
             - *65
-            - *135
+            - *134
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Answered: 4}, {Ended: A}, {Answered: 3}, {Answered: 5}, {Ended: B}]
             trace:
             - *111
-            - *136
-            - &141 [{id: *110, position: 0, pauses_before: 2, is_uncontended: false}, 1]
+            - *135
+            - &140 [{id: *110, position: 0, pauses_before: 2, is_uncontended: false}, 1]
             - [{id: *50, position: 0, pauses_before: 2, is_uncontended: false}, 4]
             - [{id: *103, position: 1, pauses_before: 2, is_uncontended: true}, 3]
-            - [{id: *137, position: 1, pauses_before: 2, is_uncontended: true}, 5]
+            - [{id: *136, position: 1, pauses_before: 2, is_uncontended: true}, 5]
             reached: 2
-            exchanges: *138
-            endings: *139
+            exchanges: *137
+            endings: *138
             logs:
-              B: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 00:24:47] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+              B: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 19:30:04] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798676687.8350685, length: 0.21526861190795898}
+              clock: {start: 1798745404.5509276, length: 0.5981626510620117}
               changes: [{table: *95, row: ["14", sql], count: 1}]
               calls: []
               violation: null
@@ -760,18 +764,18 @@ Checked:
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Waited: 1}, {Answered: 4}, {Answered: 1}, {Ended: B}, {Answered: 5}, {Ended: A}]
             trace:
             - *111
-            - *136
+            - *135
+            - *139
             - *140
-            - *141
             - &194 [{id: *47, position: 1, pauses_before: 2, is_uncontended: true}, 4]
-            - [{id: *142, position: 0, pauses_before: 2, is_uncontended: true}, 5]
+            - [{id: *141, position: 0, pauses_before: 2, is_uncontended: true}, 5]
             reached: 2
             exchanges: *116
             endings: *117
             logs:
-              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 00:24:48] \"POST /find_or_create HTTP/1.1\" 500 -\n"
+              A: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/findings/server.py\", line 315, in do_POST\n    status = globals()[self.path[1:].split(\"?\")[0]](connection.cursor()) or 200\n             ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/findings/server.py\", line 122, in find_or_create\n    db.execute(\"INSERT INTO tags (name) VALUES ('sql')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/cursor.py\", line 117, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"tags_name_key\"\nDETAIL:  Key (name)=(sql) already exists.\n127.0.0.1 - - [31/Dec/2026 19:30:06] \"POST /find_or_create HTTP/1.1\" 500 -\n"
             state:
-              clock: {start: 1798676688.315444, length: 0.2868537902832031}
+              clock: {start: 1798745405.9240685, length: 0.764575719833374}
               changes: [{table: *95, row: ["18", sql], count: 1}]
               calls: []
               violation: null
@@ -791,8 +795,8 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[*91, [*78, &143 {file: server.py, line: 121, function: find_or_create, is_package: false}, *37]], [*110, [&144 {file: server.py, line: 122, function: find_or_create, is_package: false}, *37]]]
-          naming_table: [[1189659449, *143], [3171763663, *144]]
+          traces: [[*91, [*78, &142 {file: server.py, line: 121, function: find_or_create, is_package: false}, *37]], [*110, [&143 {file: server.py, line: 122, function: find_or_create, is_package: false}, *37]]]
+          naming_table: [[1189659449, *142], [3171763663, *143]]
         fix: Untried
   - operations: [[double_delete, double_delete], false]
     progress: {coverage: {run: [1, 1], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
@@ -801,19 +805,19 @@ Checked:
       serial:
       - plan: *18
         fault: null
-        steps: &151
-        - &156 {slot: A, statement: &146 {Sql: [[SELECT id FROM posts WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *145, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &165 {slot: A, statement: &147 {Sql: [[DELETE FROM posts WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *146, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *85, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &152 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
-        trace: &153 [&157 [{id: &149 {actor: A, label: 2117773625, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &155 {actor: A, label: 543133801, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &148 {actor: B, label: 2117773625, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        steps: &150
+        - &155 {slot: A, statement: &145 {Sql: [[SELECT id FROM posts WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *144, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &164 {slot: A, statement: &146 {Sql: [[DELETE FROM posts WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *145, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *85, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &151 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
+        trace: &152 [&156 [{id: &148 {actor: A, label: 2117773625, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &154 {actor: A, label: 543133801, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &147 {actor: B, label: 2117773625, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
-        exchanges: &154 [&159 {slot: A, request: POST /double_delete, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: B, request: POST /double_delete, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
-        endings: *139
+        exchanges: &153 [&158 {slot: A, request: POST /double_delete, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: B, request: POST /double_delete, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: *138
         logs: {}
         state:
-          clock: {start: 1798676686.5212293, length: 0.0681920051574707}
-          changes: &150 [{table: {name: posts, columns: [*84, {name: state, is_key: false, data_type: "", is_generated: false}, {name: version, is_key: false, data_type: "", is_generated: false}], quoted: public.posts, is_view: false}, row: ["1", paid, "1"], count: -1}]
+          clock: {start: 1798745395.4500568, length: 0.5136938095092773}
+          changes: &149 [{table: {name: posts, columns: [*84, {name: state, is_key: false, data_type: "", is_generated: false}, {name: version, is_key: false, data_type: "", is_generated: false}], quoted: public.posts, is_view: false}, row: ["1", paid, "1"], count: -1}]
           calls: []
           violation: null
           keys: []
@@ -824,18 +828,18 @@ Checked:
       - plan: *23
         fault: null
         steps:
-        - {slot: B, statement: *146, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *145, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *147, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *146, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *85, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *145, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *144, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *146, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *145, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *85, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
-        trace: [[{id: *148, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &158 {actor: B, label: 543133801, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *149, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        trace: [[{id: *147, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &157 {actor: B, label: 543133801, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *148, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
-        exchanges: [&160 {slot: B, request: POST /double_delete, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: POST /double_delete, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        exchanges: [&159 {slot: B, request: POST /double_delete, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: POST /double_delete, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *117
         logs: {}
         state:
-          clock: {start: 1798676686.5974355, length: 0.06267762184143066}
-          changes: *150
+          clock: {start: 1798745396.083674, length: 0.4447200298309326}
+          changes: *149
           calls: []
           violation: null
           keys: []
@@ -845,16 +849,16 @@ Checked:
           has_unread_keys: false
       - plan: *18
         fault: null
-        steps: *151
-        events: *152
-        trace: *153
+        steps: *150
+        events: *151
+        trace: *152
         reached: 0
-        exchanges: *154
-        endings: *139
+        exchanges: *153
+        endings: *138
         logs: {}
         state:
-          clock: {start: 1798676682.4277291, length: 0.07359027862548828}
-          changes: *150
+          clock: {start: 1798745390.979077, length: 0.4079000949859619}
+          changes: *149
           calls: []
           violation: null
           keys: []
@@ -867,16 +871,16 @@ Checked:
       - Reference:
           plan: *18
           fault: null
-          steps: *151
-          events: *152
-          trace: *153
+          steps: *150
+          events: *151
+          trace: *152
           reached: 0
-          exchanges: *154
-          endings: *139
+          exchanges: *153
+          endings: *138
           logs: {}
           state:
-            clock: {start: 1798676686.7751188, length: 0.061234235763549805}
-            changes: *150
+            clock: {start: 1798745397.1707292, length: 0.29027771949768066}
+            changes: *149
             calls: []
             violation: null
             keys: []
@@ -886,22 +890,22 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &161 {order: [A, B], pauses: [*155], swaps_workers: false}
+            plan: &160 {order: [A, B], pauses: [*154], swaps_workers: false}
             fault: null
-            steps: &162
-            - *156
-            - {slot: A, statement: *147, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &167 {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &166 {slot: B, statement: *146, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *145, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *147, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            steps: &161
+            - *155
+            - {slot: A, statement: *146, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &166 {Written: {matched: 0, changed: 0}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &165 {slot: B, statement: *145, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *144, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *146, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: *34
-            trace: &163 [*157, &168 [{id: *148, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *158, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *155, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            trace: &162 [*156, &167 [{id: *147, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *157, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *154, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
             reached: 1
-            exchanges: &164 [*159, *160]
+            exchanges: &163 [*158, *159]
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676686.6733472, length: 0.0921635627746582}
-              changes: *150
+              clock: {start: 1798745396.6219132, length: 0.4442446231842041}
+              changes: *149
               calls: []
               violation: null
               keys: []
@@ -911,18 +915,18 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *161
+          - plan: *160
             fault: null
-            steps: *162
+            steps: *161
             events: *34
-            trace: *163
+            trace: *162
             reached: 1
-            exchanges: *164
+            exchanges: *163
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676686.8450706, length: 0.06282186508178711}
-              changes: *150
+              clock: {start: 1798745397.5268283, length: 0.4254906177520752}
+              changes: *149
               calls: []
               violation: null
               keys: []
@@ -930,18 +934,18 @@ Checked:
               ports: *17
               delay_queues: []
               has_unread_keys: false
-          - plan: *161
+          - plan: *160
             fault: null
-            steps: *162
+            steps: *161
             events: *34
-            trace: *163
+            trace: *162
             reached: 1
-            exchanges: *164
+            exchanges: *163
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676686.9139316, length: 0.04724884033203125}
-              changes: *150
+              clock: {start: 1798745398.0156143, length: 0.4602084159851074}
+              changes: *149
               calls: []
               violation: null
               keys: []
@@ -952,24 +956,25 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[double-delete, 1], {opener: *148, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*155, *158], swaps_workers: false}
+            plan: {order: [A, B], pauses: [*154, *157], swaps_workers: false}
             fault: null
             steps:
-            - *156
+            - *155
+            - *164
             - *165
-            - *166
-            - {slot: B, statement: *147, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *167, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *146, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *166, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Ended: B}]
-            trace: [*157, *168, [{id: *155, position: 0, pauses_before: 2, is_uncontended: false}, 1], [{id: *158, position: 1, pauses_before: 2, is_uncontended: true}, 3]]
+            trace: [*156, *167, [{id: *154, position: 0, pauses_before: 2, is_uncontended: false}, 1], [{id: *157, position: 1, pauses_before: 2, is_uncontended: true}, 3]]
             reached: 2
-            exchanges: *164
+            exchanges: *163
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676686.971073, length: 0.08994054794311523}
-              changes: *150
+              clock: {start: 1798745398.5290277, length: 0.35587620735168457}
+              changes: *149
               calls: []
               violation: null
               keys: []
@@ -982,7 +987,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[double-delete, 1, {window_end: null, sources: {was_tried: true, traces: [[*155, [&169 {file: server.py, line: 228, function: double_delete, is_package: false}, *37]]], naming_table: [[543133801, *169]]}, fix: Untried}]]
+    follow_ups:
+    - - double-delete
+      - 1
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*148, [*78, &168 {file: server.py, line: 226, function: double_delete, is_package: false}, *37]], [*154, [&169 {file: server.py, line: 228, function: double_delete, is_package: false}, *37]]]
+          naming_table: [[2117773625, *168], [543133801, *169]]
+        fix: Untried
   - operations: [[view, withdraw], false]
     progress: {coverage: {run: [3, 4], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
@@ -1008,7 +1021,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676687.070393, length: 0.07500147819519043}
+          clock: {start: 1798745398.9834569, length: 0.5011284351348877}
           changes: &181
           - *31
           - table: *4
@@ -1041,7 +1054,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676687.153845, length: 0.06998062133789062}
+          clock: {start: 1798745399.5685756, length: 0.670041561126709}
           changes: *181
           calls: []
           violation: null
@@ -1069,7 +1082,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676687.2340894, length: 0.07129168510437012}
+              clock: {start: 1798745400.362596, length: 0.5654869079589844}
               changes: *181
               calls: []
               violation: null
@@ -1105,7 +1118,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676687.3145974, length: 0.07074809074401855}
+              clock: {start: 1798745401.1302795, length: 0.6422343254089355}
               changes: *181
               calls: []
               violation: null
@@ -1136,7 +1149,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676687.395835, length: 0.0868215560913086}
+              clock: {start: 1798745401.9155974, length: 0.4953896999359131}
               changes: *181
               calls: []
               violation: null
@@ -1167,7 +1180,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676687.7310498, length: 0.09460854530334473}
+              clock: {start: 1798745404.0895374, length: 0.3472626209259033}
               changes: *181
               calls: []
               violation: null

@@ -1,9 +1,24 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[two_pauses, two_pauses], false]
+  - operations: [[two_pauses, two_pauses], false]
     progress: {coverage: {run: [6, 2], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &35 {order: [A, B], pauses: [], swaps_workers: false}
@@ -40,17 +55,17 @@ Checked:
         - [{id: &21 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 12]
         - [{id: &22 {actor: B, label: 1847334569, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: true}, 13]
         reached: 0
-        exchanges: &39 [&31 {slot: A, request: POST /two_pauses, status: 200, location: null, is_dropped: false, body: []}, &30 {slot: B, request: POST /two_pauses, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &39 [&31 {slot: A, request: POST /two_pauses, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &30 {slot: B, request: POST /two_pauses, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &32 {A: &8 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *8}
         logs: {}
         state:
-          clock: {start: 1798594353.726057, length: 0.10545086860656738}
+          clock: {start: 1798745451.5172913, length: 0.7669715881347656}
           changes: &33 [&51 {table: &9 {name: settings, columns: [{name: name, is_key: true, data_type: "", is_generated: false}, {name: value, is_key: false, data_type: "", is_generated: false}], quoted: public.settings, is_view: false}, row: [invoice, "41"], count: -1}, {table: *9, row: [invoice, "43"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &34 [17747, 19572, 24335, 27781, 32791, 32807, 32827, 33043, 33421, 34741, 34993, 36271, 37993, 38261, 38547, 39533, 39899, 41655, 43175, 45007, 45227, 45611]
+          ports: &34 [18162, 21410, 21583, 21931, 32901, 33831, 34853, 35041, 37777, 37957, 38011, 38737, 39137, 39335, 40171, 41607, 42277, 42349, 42627, 45949, 46715, 46741]
           delay_queues: []
           has_unread_keys: false
       - plan: &60 {order: [B, A], pauses: [], swaps_workers: false}
@@ -91,7 +106,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798594353.8408518, length: 0.09748554229736328}
+          clock: {start: 1798745452.3596218, length: 0.8730823993682861}
           changes: *33
           calls: []
           violation: null
@@ -110,7 +125,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798594349.509621, length: 0.09391069412231445}
+          clock: {start: 1798745446.4771268, length: 0.923651933670044}
           changes: *33
           calls: []
           violation: null
@@ -161,7 +176,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798594353.9555564, length: 0.09164047241210938}
+              clock: {start: 1798745453.393733, length: 0.7148795127868652}
               changes: *33
               calls: []
               violation: null
@@ -200,7 +215,7 @@ Checked:
           endings: &83 {A: *8}
           logs: {}
           state:
-            clock: {start: 1798594354.1464121, length: 0.04620552062988281}
+            clock: {start: 1798745454.935528, length: 0.4334242343902588}
             changes: &59 [*51, {table: *9, row: [invoice, "42"], count: 1}]
             calls: []
             violation: null
@@ -233,11 +248,11 @@ Checked:
             - [*57, 6]
             - [*58, 7]
             reached: 1
-            exchanges: [*31, {slot: B, request: POST /two_pauses, status: 409, location: null, is_dropped: false, body: []}]
+            exchanges: [*31, {slot: B, request: POST /two_pauses, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
             endings: {A: *8, B: {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
             logs: {}
             state:
-              clock: {start: 1798594354.0600748, length: 0.07693791389465332}
+              clock: {start: 1798745454.2337568, length: 0.6075637340545654}
               changes: *59
               calls: []
               violation: null
@@ -262,7 +277,27 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798594354.7717729, length: 0.11194729804992676}
+            clock: {start: 1798745460.1627386, length: 0.8173127174377441}
+            changes: *33
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *34
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *35
+          fault: null
+          steps: *36
+          events: *37
+          trace: *38
+          reached: 0
+          exchanges: *39
+          endings: *32
+          logs: {}
+          state:
+            clock: {start: 1798745461.1169708, length: 0.6668436527252197}
             changes: *33
             calls: []
             violation: null
@@ -311,7 +346,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798594354.6668894, length: 0.09316849708557129}
+              clock: {start: 1798745459.234575, length: 0.8020846843719482}
               changes: *59
               calls: []
               violation: null
@@ -332,26 +367,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798594354.8939848, length: 0.07422041893005371}
-              changes: *59
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *34
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *74
-            fault: null
-            steps: *75
-            events: *76
-            trace: *77
-            reached: 2
-            exchanges: *39
-            endings: *32
-            logs: {}
-            state:
-              clock: {start: 1798594354.9766543, length: 0.07890820503234863}
+              clock: {start: 1798745461.884855, length: 0.6916863918304443}
               changes: *59
               calls: []
               violation: null
@@ -374,7 +390,7 @@ Checked:
           endings: *83
           logs: {}
           state:
-            clock: {start: 1798594357.975264, length: 0.043491363525390625}
+            clock: {start: 1798745485.6618571, length: 0.4628782272338867}
             changes: *59
             calls: []
             violation: null
@@ -408,7 +424,7 @@ Checked:
           endings: &96 {B: *8}
           logs: {}
           state:
-            clock: {start: 1798594358.9971714, length: 0.047887325286865234}
+            clock: {start: 1798745492.5405698, length: 0.2599959373474121}
             changes: *59
             calls: []
             violation: null
@@ -428,7 +444,7 @@ Checked:
           endings: *96
           logs: {}
           state:
-            clock: {start: 1798594359.0572047, length: 0.054189443588256836}
+            clock: {start: 1798745492.9180996, length: 0.30338525772094727}
             changes: *59
             calls: []
             violation: null
@@ -443,11 +459,8 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces:
-          - [*18, [&97 {file: server.py, line: 43, function: one, is_package: false}, &99 {file: server.py, line: 134, function: two_pauses, is_package: false}, &98 {file: server.py, line: 219, function: do_POST, is_package: false}]]
-          - [*19, [*97, &100 {file: server.py, line: 136, function: two_pauses, is_package: false}, *98]]
-          - [*20, [&101 {file: server.py, line: 137, function: two_pauses, is_package: false}, *98]]
-          naming_table: [[3368869803, *99], [1349182407, *100], [1422849302, *101]]
+          traces: [[*19, [&98 {file: server.py, line: 151, function: two_pauses, is_package: false}, &97 {file: server.py, line: 315, function: do_POST, is_package: false}]], [*20, [&99 {file: server.py, line: 152, function: two_pauses, is_package: false}, *97]]]
+          naming_table: [[1349182407, *98], [1422849302, *99]]
         fix: {Tried: [{ForUpdate: 1349182407}, StillFails]}
   unchecked: []
   independent: []

@@ -1,9 +1,24 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[two_reads, two_reads], false]
+  - operations: [[two_reads, two_reads], false]
     progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &23 {order: [A, B], pauses: [], swaps_workers: false}
@@ -24,17 +39,17 @@ Checked:
         - [{id: &13 {actor: B, label: 1349182407, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [{id: &14 {actor: B, label: 1422849302, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &27 [&19 {slot: A, request: POST /two_reads, status: 200, location: null, is_dropped: false, body: []}, &18 {slot: B, request: POST /two_reads, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &27 [&19 {slot: A, request: POST /two_reads, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &18 {slot: B, request: POST /two_reads, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &20 {A: &4 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798592286.6224406, length: 0.5478878021240234}
+          clock: {start: 1798745306.1190042, length: 0.37340664863586426}
           changes: &21 [&38 {table: &5 {name: settings, columns: [{name: name, is_key: true, data_type: "", is_generated: false}, {name: value, is_key: false, data_type: "", is_generated: false}], quoted: public.settings, is_view: false}, row: [invoice, "41"], count: -1}, {table: *5, row: [invoice, "43"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &22 [12877, 15853, 17945, 21476, 32997, 35425, 36561, 37165, 37301, 37787, 39783, 40203, 40645, 40709, 40867, 41995, 43637, 43847, 44679, 45193, 45391, 46697]
+          ports: &22 [16028, 20480, 23276, 25773, 33799, 34083, 34723, 35369, 36389, 37629, 38389, 39463, 41459, 42405, 43439, 43759, 43833, 44015, 45101, 45243, 45483, 45581]
           delay_queues: []
           has_unread_keys: false
       - plan: &28 {order: [B, A], pauses: [], swaps_workers: false}
@@ -59,7 +74,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798592287.2387881, length: 0.2889556884765625}
+          clock: {start: 1798745306.563565, length: 0.3951749801635742}
           changes: *21
           calls: []
           violation: null
@@ -78,7 +93,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798592281.6029406, length: 0.5968437194824219}
+          clock: {start: 1798745301.5087216, length: 0.5397071838378906}
           changes: *21
           calls: []
           violation: null
@@ -100,7 +115,27 @@ Checked:
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798592287.8507137, length: 0.3181180953979492}
+            clock: {start: 1798745307.5529172, length: 0.22432827949523926}
+            changes: *21
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *22
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *23
+          fault: null
+          steps: *24
+          events: *25
+          trace: *26
+          reached: 0
+          exchanges: *27
+          endings: *20
+          logs: {}
+          state:
+            clock: {start: 1798745307.8395066, length: 0.314105749130249}
             changes: *21
             calls: []
             violation: null
@@ -133,7 +168,7 @@ Checked:
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798592287.6084776, length: 0.18834424018859863}
+              clock: {start: 1798745307.1066358, length: 0.38593125343322754}
               changes: &43 [*38, {table: *5, row: [invoice, "42"], count: 1}]
               calls: []
               violation: null
@@ -154,26 +189,7 @@ Checked:
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798592288.245786, length: 0.24190211296081543}
-              changes: *43
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *22
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *39
-            fault: null
-            steps: *40
-            events: *41
-            trace: *42
-            reached: 1
-            exchanges: *27
-            endings: *20
-            logs: {}
-            state:
-              clock: {start: 1798592288.5521657, length: 0.40758585929870605}
+              clock: {start: 1798745308.2414217, length: 0.3600454330444336}
               changes: *43
               calls: []
               violation: null
@@ -185,6 +201,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *15, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*16], swaps_workers: false}
@@ -209,7 +226,7 @@ Checked:
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798592289.046781, length: 0.3934013843536377}
+              clock: {start: 1798745309.3844216, length: 0.3490867614746094}
               changes: *43
               calls: []
               violation: null
@@ -229,11 +246,8 @@ Checked:
       - window_end: UPDATE settings SET value = 42 WHERE name = 'invoice'
         sources:
           was_tried: true
-          traces:
-          - [*15, [&52 {file: server.py, line: 123, function: two_reads, is_package: false}, &51 {file: server.py, line: 207, function: do_POST, is_package: false}]]
-          - [*16, [{file: server.py, line: 43, function: one, is_package: false}, &53 {file: server.py, line: 125, function: two_reads, is_package: false}, *51]]
-          - [*17, [&54 {file: server.py, line: 126, function: two_reads, is_package: false}, *51]]
-          naming_table: [[1532736885, *52], [1349182407, *53], [1422849302, *54]]
+          traces: [[*15, [&52 {file: server.py, line: 138, function: two_reads, is_package: false}, &51 {file: server.py, line: 315, function: do_POST, is_package: false}]], [*17, [&53 {file: server.py, line: 141, function: two_reads, is_package: false}, *51]]]
+          naming_table: [[1532736885, *52], [1422849302, *53]]
         fix: Untried
   unchecked: []
   independent: []

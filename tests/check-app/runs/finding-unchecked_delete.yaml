@@ -1,9 +1,24 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[unlike, unlike], false]
+  - operations: [[unlike, unlike], false]
     progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 12]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &24 {order: [A, B], pauses: [], swaps_workers: false}
@@ -28,11 +43,11 @@ Checked:
         - [{id: &14 {actor: B, label: 2117773625, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [{id: &15 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         reached: 0
-        exchanges: &28 [&20 {slot: A, request: POST /unlike, status: 200, location: null, is_dropped: false, body: []}, &19 {slot: B, request: POST /unlike, status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &28 [&20 {slot: A, request: POST /unlike, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &19 {slot: B, request: POST /unlike, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &21 {A: &4 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798596704.13186, length: 0.07700228691101074}
+          clock: {start: 1798745434.3665776, length: 1.2101385593414307}
           changes: &22
           - table: &5
               name: accounts
@@ -57,7 +72,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &23 [13428, 17839, 20414, 22057, 33261, 34783, 35067, 35175, 36063, 37057, 37641, 39981, 40089, 40747, 41951, 42313, 42369, 43775, 44633, 44895, 45591, 45651]
+          ports: &23 [18070, 21973, 26176, 29839, 33793, 34187, 34743, 35641, 35885, 36041, 36193, 38365, 39061, 40547, 41297, 42397, 42721, 42911, 44353, 45913, 46031, 46569]
           delay_queues: []
           has_unread_keys: false
       - plan: &29 {order: [B, A], pauses: [], swaps_workers: false}
@@ -86,7 +101,7 @@ Checked:
         endings: *21
         logs: {}
         state:
-          clock: {start: 1798596704.2210064, length: 0.07089829444885254}
+          clock: {start: 1798745435.7108974, length: 0.8537976741790771}
           changes: *22
           calls: []
           violation: null
@@ -105,7 +120,7 @@ Checked:
         endings: *21
         logs: {}
         state:
-          clock: {start: 1798596699.8300443, length: 0.12064337730407715}
+          clock: {start: 1798745429.3405392, length: 0.6729562282562256}
           changes: *22
           calls: []
           violation: null
@@ -127,7 +142,27 @@ Checked:
           endings: *21
           logs: {}
           state:
-            clock: {start: 1798596704.4538198, length: 0.11642813682556152}
+            clock: {start: 1798745437.6517732, length: 0.8169622421264648}
+            changes: *22
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *23
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *24
+          fault: null
+          steps: *25
+          events: *26
+          trace: *27
+          reached: 0
+          exchanges: *28
+          endings: *21
+          logs: {}
+          state:
+            clock: {start: 1798745438.7160661, length: 0.44588708877563477}
             changes: *22
             calls: []
             violation: null
@@ -168,7 +203,7 @@ Checked:
             endings: *21
             logs: {}
             state:
-              clock: {start: 1798596704.3084939, length: 0.1296982765197754}
+              clock: {start: 1798745436.7302067, length: 0.8027167320251465}
               changes: &51
               - table: *5
                 row: ["1", "100", "-2"]
@@ -194,26 +229,7 @@ Checked:
             endings: *21
             logs: {}
             state:
-              clock: {start: 1798596704.5860825, length: 0.1504974365234375}
-              changes: *51
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *23
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *47
-            fault: null
-            steps: *48
-            events: *49
-            trace: *50
-            reached: 1
-            exchanges: *28
-            endings: *21
-            logs: {}
-            state:
-              clock: {start: 1798596704.7481275, length: 0.10511183738708496}
+              clock: {start: 1798745439.218399, length: 0.4906165599822998}
               changes: *51
               calls: []
               violation: null
@@ -225,6 +241,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *17, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*44], swaps_workers: false}
@@ -257,7 +274,7 @@ Checked:
             endings: *21
             logs: {}
             state:
-              clock: {start: 1798596704.8688617, length: 0.20280694961547852}
+              clock: {start: 1798745440.5683455, length: 0.7933933734893799}
               changes: *51
               calls: []
               violation: null
@@ -299,7 +316,7 @@ Checked:
             endings: *21
             logs: {}
             state:
-              clock: {start: 1798596705.2681665, length: 0.15758919715881348}
+              clock: {start: 1798745442.3198984, length: 0.42102646827697754}
               changes: *22
               calls: []
               violation: null
@@ -319,8 +336,11 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[*34, [&68 {file: server.py, line: 192, function: unlike, is_package: false}, &67 {file: server.py, line: 274, function: do_POST, is_package: false}]], [*44, [&69 {file: server.py, line: 193, function: unlike, is_package: false}, *67]]]
-          naming_table: [[543133801, *68], [773224113, *69]]
+          traces:
+          - [*17, [&68 {file: server.py, line: 205, function: unlike, is_package: false}, &67 {file: server.py, line: 315, function: do_POST, is_package: false}]]
+          - [*34, [&69 {file: server.py, line: 206, function: unlike, is_package: false}, *67]]
+          - [*44, [&70 {file: server.py, line: 207, function: unlike, is_package: false}, *67]]
+          naming_table: [[2117773625, *68], [543133801, *69], [773224113, *70]]
         fix: Untried
   unchecked: []
   independent: []

@@ -1,9 +1,24 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
-  catalog: {tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
+  catalog:
+    tables: [accounts, admins, invoices, outbox, posts, retry_log, sessions, settings, tags, totals]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {accounts: ["1:id"], admins: ["1:id"], invoices: ["2:buyer"], outbox: ["1:id"], posts: ["1:id"], retry_log: ["1:id"], sessions: ["1:id"], settings: ["1:name"], tags: ["1:id", "2:name"], totals: ["1:buyer"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [[waited_read, waited_read], false]
+  - operations: [[waited_read, waited_read], false]
     progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
       - plan: &17 {order: [A, B], pauses: [], swaps_workers: false}
@@ -24,17 +39,17 @@ Checked:
         - [{id: &8 {actor: B, label: 1179193310, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [{id: &9 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &21 [&14 {slot: A, request: 'POST /waited_read?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &13 {slot: B, request: 'POST /waited_read?buyer=2', status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &21 [&14 {slot: A, request: 'POST /waited_read?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &13 {slot: B, request: 'POST /waited_read?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &15 {A: &3 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *3}
         logs: {}
         state:
-          clock: {start: 1798592291.561666, length: 0.7499344348907471}
+          clock: {start: 1798746289.8767679, length: 0.4994471073150635}
           changes: &22 [&35 {table: &4 {name: invoices, columns: [{name: number, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: true, data_type: "", is_generated: false}], quoted: public.invoices, is_view: false}, row: ["42", "1"], count: 1}, {table: *4, row: ["43", "2"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &16 [21205, 22526, 24589, 28982, 33215, 33361, 33521, 34263, 34439, 35891, 36707, 38857, 40619, 40621, 41645, 41723, 43945, 45635, 46509, 46583, 46613, 46655]
+          ports: &16 [14952, 24787, 28598, 29390, 32909, 33435, 33835, 35417, 35903, 36341, 36935, 37731, 39555, 39569, 40451, 40631, 42115, 42271, 42591, 43569, 44775, 45743]
           delay_queues: []
           has_unread_keys: false
       - plan: &23 {order: [B, A], pauses: [], swaps_workers: false}
@@ -59,7 +74,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798592292.380684, length: 0.5126798152923584}
+          clock: {start: 1798746290.4387393, length: 0.35072946548461914}
           changes: &28 [&36 {table: *4, row: ["42", "2"], count: 1}, {table: *4, row: ["43", "1"], count: 1}]
           calls: []
           violation: null
@@ -78,7 +93,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798592286.622538, length: 0.6238405704498291}
+          clock: {start: 1798746284.8803856, length: 0.8927667140960693}
           changes: *22
           calls: []
           violation: null
@@ -100,8 +115,28 @@ Checked:
           endings: *15
           logs: {}
           state:
-            clock: {start: 1798592293.6273332, length: 0.5287220478057861}
+            clock: {start: 1798746291.2484827, length: 0.25226736068725586}
             changes: *28
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *16
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *17
+          fault: null
+          steps: *18
+          events: *19
+          trace: *20
+          reached: 0
+          exchanges: *21
+          endings: *15
+          logs: {}
+          state:
+            clock: {start: 1798746291.5434878, length: 0.1859574317932129}
+            changes: *22
             calls: []
             violation: null
             keys: []
@@ -133,7 +168,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798592293.0134003, length: 0.5298094749450684}
+              clock: {start: 1798746290.8690736, length: 0.3280479907989502}
               changes: &41 [*35, *36]
               calls: []
               violation: null
@@ -154,26 +189,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798592294.2363615, length: 0.6753532886505127}
-              changes: *41
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *16
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *37
-            fault: null
-            steps: *38
-            events: *39
-            trace: *40
-            reached: 1
-            exchanges: *21
-            endings: *15
-            logs: {}
-            state:
-              clock: {start: 1798592295.0289376, length: 0.7322156429290771}
+              clock: {start: 1798746291.7594888, length: 0.19669413566589355}
               changes: *41
               calls: []
               violation: null
@@ -185,6 +201,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *10, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*12], swaps_workers: false}
@@ -209,7 +226,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798592295.8238397, length: 0.5240650177001953}
+              clock: {start: 1798746292.06038, length: 0.3215651512145996}
               changes: *41
               calls: []
               violation: null
@@ -247,7 +264,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798592296.4115307, length: 0.44843173027038574}
+              clock: {start: 1798746292.472859, length: 0.3878157138824463}
               changes: *41
               calls: []
               violation: null
@@ -267,8 +284,11 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[*7, [{file: server.py, line: 43, function: one, is_package: false}, &56 {file: server.py, line: 131, function: waited_read, is_package: false}, &55 {file: server.py, line: 207, function: do_POST, is_package: false}]], [*8, [&57 {file: server.py, line: 132, function: waited_read, is_package: false}, *55]]]
-          naming_table: [[3506209129, *56], [1179193310, *57]]
+          traces:
+          - [*10, &55 [{file: server.py, line: 44, function: one, is_package: false}, &57 {file: server.py, line: 212, function: waited_read, is_package: false}, &56 {file: server.py, line: 315, function: do_POST, is_package: false}]]
+          - [*7, *55]
+          - [*8, [&59 {file: server.py, line: 213, function: waited_read, is_package: false}, *56]]
+          naming_table: [&58 [3506209129, *57], *58, [1179193310, *59]]
         fix: Untried
   unchecked: []
   independent: []

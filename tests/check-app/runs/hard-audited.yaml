@@ -1,60 +1,65 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [shop_audit, shop_customer, shop_invoice, shop_job, shop_member, shop_order, shop_payment, shop_product]
     indirect: []
     routines: []
     committing: []
     compound: []
+    notifying: []
     triggered: []
     deferred: {}
+    unique: {shop_audit: ["1:id"], shop_customer: ["1:id"], shop_invoice: ["1:id"], shop_job: ["1:id"], shop_member: ["1:id", "2:email"], shop_order: ["1:id"], shop_payment: ["1:id"], shop_product: ["1:id"]}
     cascading: []
     neighbours: {shop_order: [shop_product], shop_product: [shop_order]}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [10, 0], missed: [0, 0], pending: [0, 18]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [10, 0], missed: [0, 0], pending: [0, 18]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &17 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &17 {slot: A, statement: &2 {Sql: [['SELECT "shop_product"."id", "shop_product"."stock", "shop_product"."views", "shop_product"."updated" FROM "shop_product" WHERE "shop_product"."id" = 1 LIMIT 21', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Rows: {columns: [id, stock, views, updated], first: ["1", "1", "0", "'2026-12-29 22:25:49.713531+00'"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &18 {slot: A, statement: &6 {Sql: [[UPDATE "shop_product" SET "stock" = ("shop_product"."stock" - 1) WHERE ("shop_product"."id" = 1 AND "shop_product"."stock" > 0), []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''0a9311797e5545a59a377b6fb5c78048''::uuid, ''2026-12-29 22:25:56.969703+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &18 {slot: A, statement: &2 {Sql: [['SELECT "shop_product"."id", "shop_product"."stock", "shop_product"."views", "shop_product"."updated" FROM "shop_product" WHERE "shop_product"."id" = 1 LIMIT 21', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Rows: {columns: [id, stock, views, updated], first: ["1", "1", "0", "'2026-12-31 19:09:39.186979+00'"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &19 {slot: A, statement: &6 {Sql: [[UPDATE "shop_product" SET "stock" = ("shop_product"."stock" - 1) WHERE ("shop_product"."id" = 1 AND "shop_product"."stock" > 0), []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''211bbdd183b24b49bd6f128250836972''::uuid, ''2026-12-31 19:09:53.879579+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100002' WHERE "shop_order"."id" = 2, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (2, 1798583156) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &19 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &35 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &7 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-29 22:25:49.713531+00'"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &36 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Ended: B}]
-        trace: &37
-        - &62 [{id: &9 {actor: A, label: 157521163, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &63 [{id: &20 {actor: A, label: 122991467, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &64 [{id: &21 {actor: A, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &65 [{id: &22 {actor: A, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &66 [{id: &23 {actor: A, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [&67 {id: &24 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
-        - [&68 {id: &8 {actor: B, label: 157521163, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (2, 1798744193) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &20 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &21 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &7 {Rows: {columns: [id, stock, views, updated], first: ["1", "0", "0", "'2026-12-31 19:09:39.186979+00'"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &22 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Ended: B}]
+        trace: &23
+        - &46 [{id: &9 {actor: A, label: 157521163, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &47 [{id: &53 {actor: A, label: 122991467, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &48 [{id: &66 {actor: A, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &49 [{id: &67 {actor: A, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &77 [&50 {id: &68 {actor: A, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [&51 {id: &54 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [&52 {id: &8 {actor: B, label: 157521163, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         reached: 0
-        exchanges: &38 [&25 {slot: A, request: 'GET /audited?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &90 {slot: B, request: 'GET /audited?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &39 {A: &11 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &10 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &24 [&69 {slot: A, request: 'GET /audited?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &83 {slot: B, request: 'GET /audited?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &25 {A: &11 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &10 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798583156.8854427, length: 0.17275714874267578}
+          clock: {start: 1798744193.5293627, length: 0.6764605045318604}
           changes:
           - table: &12
               name: shop_order
               columns: [&3 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, {name: number, is_key: false, data_type: "", is_generated: false}, {name: token, is_key: false, data_type: "", is_generated: false}, {name: created, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_order
               is_view: false
-            row: ["2", "1", "1", ORD-100002, "0a931179-7e55-45a5-9a37-7b6fb5c78048", "2026-12-29 22:25:56.969703+00"]
+            row: ["2", "1", "1", ORD-100002, "211bbdd1-83b2-4b49-bd6f-128250836972", "2026-12-31 19:09:53.879579+00"]
             count: 1
           - table: &13
               name: shop_payment
               columns: [*3, {name: order_ref, is_key: false, data_type: "", is_generated: false}, {name: epoch, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_payment
               is_view: false
-            row: ["102", "2", "1798583156"]
+            row: ["102", "2", "1798744193"]
             count: 1
           - &14
             table: &4
@@ -62,50 +67,50 @@ Checked:
               columns: [*3, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: views, is_key: false, data_type: "", is_generated: false}, {name: updated, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_product
               is_view: false
-            row: ["1", "0", "0", "2026-12-29 22:25:49.713531+00"]
+            row: ["1", "0", "0", "2026-12-31 19:09:39.186979+00"]
             count: 1
           - &15
             table: *4
-            row: ["1", "1", "0", "2026-12-29 22:25:49.713531+00"]
+            row: ["1", "1", "0", "2026-12-31 19:09:39.186979+00"]
             count: -1
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &16 [18021, 21530, 27857, 29576, 33295, 33901, 34117, 35829, 36223, 37749, 39449, 40191, 40855, 40865, 41541, 42807, 42949, 43159, 43889, 44471, 45121, 46831]
+          ports: &16 [15231, 18173, 25089, 29935, 33119, 33271, 35111, 35593, 35653, 36067, 37861, 38483, 38597, 38701, 40071, 40663, 41851, 42505, 42713, 43827, 44069, 46373]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &26 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &26 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &27 {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''7a29982c6a7745e6a3e7b38796bcb62f''::uuid, ''2026-12-29 22:25:57.140003+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &27 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &28 {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''d0164a4da3b641758d0dd7d886fbfa0b''::uuid, ''2026-12-31 19:09:54.481529+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100003' WHERE "shop_order"."id" = 3, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (3, 1798583157) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &28 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &40 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &41 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Ended: A}]
-        trace: &42
-        - &56 [&49 {id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &57 [&50 {id: &29 {actor: B, label: 122991467, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &58 [&51 {id: &30 {actor: B, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &93 [&52 {id: &31 {actor: B, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &94 [&53 {id: &32 {actor: B, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [&54 {id: &33 {actor: B, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
-        - [&55 {id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (3, 1798744194) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &29 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &30 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &31 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Ended: A}]
+        trace: &32
+        - &81 [{id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &86 [{id: &35 {actor: B, label: 122991467, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &87 [{id: &36 {actor: B, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &88 [{id: &37 {actor: B, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &89 [{id: &38 {actor: B, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [{id: &39 {actor: B, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [{id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         reached: 0
-        exchanges: &43 [&34 {slot: B, request: 'GET /audited?buyer=2', status: 200, location: null, is_dropped: false, body: []}, &69 {slot: A, request: 'GET /audited?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &44 {A: *10, B: *11}
+        exchanges: &33 [&40 {slot: B, request: 'GET /audited?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &55 {slot: A, request: 'GET /audited?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &34 {A: *10, B: *11}
         logs: {}
         state:
-          clock: {start: 1798583157.074922, length: 0.1805274486541748}
+          clock: {start: 1798744194.2640724, length: 0.554241418838501}
           changes:
           - table: *12
-            row: ["3", "1", "2", ORD-100003, "7a29982c-6a77-45e6-a3e7-b38796bcb62f", "2026-12-29 22:25:57.140003+00"]
+            row: ["3", "1", "2", ORD-100003, d0164a4d-a3b6-4175-8d0d-d7d886fbfa0b, "2026-12-31 19:09:54.481529+00"]
             count: 1
           - table: *13
-            row: ["103", "3", "1798583157"]
+            row: ["103", "3", "1798744194"]
             count: 1
           - *14
           - *15
@@ -116,108 +121,30 @@ Checked:
           ports: *16
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *17
         fault: null
         steps:
-        - *17
         - *18
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''f1818785b78849dcb110dcca7d9b2dba''::uuid, ''2026-12-29 22:25:57.384941+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *19
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''a884aaaf8b354d198b517f0d22673fda''::uuid, ''2026-12-31 19:09:55.121639+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100004' WHERE "shop_order"."id" = 4, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (4, 1798583157) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *19
-        events: &80 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace: &81
-        - [{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *20, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *22, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *23, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *24, position: 0, pauses_before: 0, is_uncontended: true}, 5]
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (4, 1798744195) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *20
+        - *21
+        events: *22
+        trace: *23
         reached: 0
-        exchanges: &82 [*25]
-        endings: &83 {A: *11}
+        exchanges: *24
+        endings: *25
         logs: {}
         state:
-          clock: {start: 1798583157.2778058, length: 0.13431072235107422}
+          clock: {start: 1798744194.8548043, length: 0.5389730930328369}
           changes:
           - table: *12
-            row: ["4", "1", "1", ORD-100004, f1818785-b788-49dc-b110-dcca7d9b2dba, "2026-12-29 22:25:57.384941+00"]
+            row: ["4", "1", "1", ORD-100004, a884aaaf-8b35-4d19-8b51-7f0d22673fda, "2026-12-31 19:09:55.121639+00"]
             count: 1
           - table: *13
-            row: ["104", "4", "1798583157"]
-            count: 1
-          - *14
-          - *15
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *16
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - *26
-        - *27
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''977b7b6a4e9846e589153fd706cca740''::uuid, ''2026-12-29 22:25:57.495571+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100005' WHERE "shop_order"."id" = 5, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (5, 1798583157) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *28
-        events: &45 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &46
-        - [{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *29, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *30, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *31, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *32, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *33, position: 0, pauses_before: 0, is_uncontended: true}, 5]
-        reached: 0
-        exchanges: &47 [*34]
-        endings: &48 {B: *11}
-        logs: {}
-        state:
-          clock: {start: 1798583157.4359798, length: 0.0802314281463623}
-          changes:
-          - table: *12
-            row: ["5", "1", "2", ORD-100005, "977b7b6a-4e98-46e5-8915-3fd706cca740", "2026-12-29 22:25:57.495571+00"]
-            count: 1
-          - table: *13
-            row: ["105", "5", "1798583157"]
-            count: 1
-          - *14
-          - *15
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *16
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps:
-        - *17
-        - *18
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''13de48e0e12847a6898966d9b95136eb''::uuid, ''2026-12-29 22:25:57.594767+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100006' WHERE "shop_order"."id" = 6, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (6, 1798583157) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *19
-        - *35
-        events: *36
-        trace: *37
-        reached: 0
-        exchanges: *38
-        endings: *39
-        logs: {}
-        state:
-          clock: {start: 1798583157.5291426, length: 0.16077232360839844}
-          changes:
-          - table: *12
-            row: ["6", "1", "1", ORD-100006, "13de48e0-e128-47a6-8989-66d9b95136eb", "2026-12-29 22:25:57.594767+00"]
-            count: 1
-          - table: *13
-            row: ["106", "6", "1798583157"]
+            row: ["104", "4", "1798744195"]
             count: 1
           - *14
           - *15
@@ -231,30 +158,30 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *26
           fault: null
           steps:
-          - *26
           - *27
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''981a40badc454715a1300670c386e02b''::uuid, ''2026-12-29 22:25:57.973472+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100008' WHERE "shop_order"."id" = 8, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (8, 1798583157) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *28
-          - *40
-          events: *41
-          trace: *42
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''3f01cb13a5ec4f11bc49fdaac72d22ff''::uuid, ''2026-12-31 19:09:56.279429+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100006' WHERE "shop_order"."id" = 6, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (6, 1798744196) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *29
+          - *30
+          events: *31
+          trace: *32
           reached: 0
-          exchanges: *43
-          endings: *44
+          exchanges: *33
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798583157.9002674, length: 0.15226006507873535}
+            clock: {start: 1798744196.0036063, length: 0.5864639282226562}
             changes:
             - table: *12
-              row: ["8", "1", "2", ORD-100008, "981a40ba-dc45-4715-a130-0670c386e02b", "2026-12-29 22:25:57.973472+00"]
+              row: ["6", "1", "2", ORD-100006, "3f01cb13-a5ec-4f11-bc49-fdaac72d22ff", "2026-12-31 19:09:56.279429+00"]
               count: 1
             - table: *13
-              row: ["108", "8", "1798583157"]
+              row: ["106", "6", "1798744196"]
               count: 1
             - *14
             - *15
@@ -266,29 +193,35 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B], pauses: []}
+          plan: &41 {order: [B], pauses: [], swaps_workers: false}
           fault: null
           steps:
-          - *26
           - *27
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''43a1a3b7baa043bc86f4bad24546f33d''::uuid, ''2026-12-29 22:25:58.180075+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *28
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''6d440f9158da481f83e9e7f186b3ae66''::uuid, ''2026-12-31 19:09:56.817975+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100102' WHERE "shop_order"."id" = 102, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (102, 1798583158) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *28
-          events: *45
-          trace: *46
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (102, 1798744196) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *29
+          events: &42 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+          trace: &43
+          - [{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 0]
+          - [{id: *35, position: 0, pauses_before: 0, is_uncontended: true}, 1]
+          - [{id: *36, position: 0, pauses_before: 0, is_uncontended: true}, 2]
+          - [{id: *37, position: 0, pauses_before: 0, is_uncontended: true}, 3]
+          - [{id: *38, position: 0, pauses_before: 0, is_uncontended: true}, 4]
+          - [{id: *39, position: 0, pauses_before: 0, is_uncontended: true}, 5]
           reached: 0
-          exchanges: *47
-          endings: *48
+          exchanges: &44 [*40]
+          endings: &45 {B: *11}
           logs: {}
           state:
-            clock: {start: 1798583158.0707777, length: 0.12899303436279297}
+            clock: {start: 1798744196.6292262, length: 0.2193446159362793}
             changes:
             - table: *12
-              row: ["102", "1", "2", ORD-100102, "43a1a3b7-baa0-43bc-86f4-bad24546f33d", "2026-12-29 22:25:58.180075+00"]
+              row: ["102", "1", "2", ORD-100102, "6d440f91-58da-481f-83e9-e7f186b3ae66", "2026-12-31 19:09:56.817975+00"]
               count: 1
             - table: *13
-              row: ["202", "102", "1798583158"]
+              row: ["202", "102", "1798744196"]
               count: 1
             - *14
             - *15
@@ -300,30 +233,29 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *41
           fault: null
           steps:
-          - *26
           - *27
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''d3408ae353d544fa9aee6d9e6783a1c5''::uuid, ''2026-12-29 22:25:58.286225+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *28
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''c76cc526bb784ca0a1756a8398dc70c6''::uuid, ''2026-12-31 19:09:57.186823+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100103' WHERE "shop_order"."id" = 103, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (103, 1798583158) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *28
-          - *40
-          events: *41
-          trace: *42
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (103, 1798744197) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *29
+          events: *42
+          trace: *43
           reached: 0
-          exchanges: *43
-          endings: *44
+          exchanges: *44
+          endings: *45
           logs: {}
           state:
-            clock: {start: 1798583158.2159407, length: 0.21631288528442383}
+            clock: {start: 1798744196.9038298, length: 0.3567509651184082}
             changes:
             - table: *12
-              row: ["103", "1", "2", ORD-100103, d3408ae3-53d5-44fa-9aee-6d9e6783a1c5, "2026-12-29 22:25:58.286225+00"]
+              row: ["103", "1", "2", ORD-100103, c76cc526-bb78-4ca0-a175-6a8398dc70c6, "2026-12-31 19:09:57.186823+00"]
               count: 1
             - table: *13
-              row: ["203", "103", "1798583158"]
+              row: ["203", "103", "1798744197"]
               count: 1
             - *14
             - *15
@@ -335,29 +267,30 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B], pauses: []}
+          plan: *26
           fault: null
           steps:
-          - *26
           - *27
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''2a09f44b767442e9b1665679540cea90''::uuid, ''2026-12-29 22:25:58.512963+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *28
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''b3936b1ebd1e43aaa2cdaa1a5ab49855''::uuid, ''2026-12-31 19:09:57.595239+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100104' WHERE "shop_order"."id" = 104, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (104, 1798583158) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *28
-          events: *45
-          trace: *46
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (104, 1798744197) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *29
+          - *30
+          events: *31
+          trace: *32
           reached: 0
-          exchanges: *47
-          endings: *48
+          exchanges: *33
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798583158.4525263, length: 0.08737444877624512}
+            clock: {start: 1798744197.3496048, length: 0.479520320892334}
             changes:
             - table: *12
-              row: ["104", "1", "2", ORD-100104, "2a09f44b-7674-42e9-b166-5679540cea90", "2026-12-29 22:25:58.512963+00"]
+              row: ["104", "1", "2", ORD-100104, b3936b1e-bd1e-43aa-a2cd-aa1a5ab49855, "2026-12-31 19:09:57.595239+00"]
               count: 1
             - table: *13
-              row: ["204", "104", "1798583158"]
+              row: ["204", "104", "1798744197"]
               count: 1
             - *14
             - *15
@@ -369,72 +302,64 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *41
           fault: null
           steps:
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''82a395fe207a4a7dae09063b65117415''::uuid, ''2026-12-29 22:25:58.683224+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100105' WHERE "shop_order"."id" = 105, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (105, 1798583158) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 0}, {Ended: A}]
-          trace:
-          - [*49, 1]
-          - [*50, 2]
-          - [*51, 3]
-          - &59 [*52, 4]
-          - &60 [*53, 5]
-          - &61 [*54, 6]
-          - [*55, 0]
-          reached: 0
-          exchanges: *43
-          endings: *44
-          logs: {}
-          state:
-            clock: {start: 1798583158.5560455, length: 0.16037869453430176}
-            changes:
-            - table: *12
-              row: ["105", "1", "2", ORD-100105, "82a395fe-207a-4a7d-ae09-063b65117415", "2026-12-29 22:25:58.683224+00"]
-              count: 1
-            - table: *13
-              row: ["205", "105", "1798583158"]
-              count: 1
-            - *14
-            - *15
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *16
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - *26
           - *27
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''deeae740c6444a9aa00768d6883b624e''::uuid, ''2026-12-29 22:25:58.792220+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *28
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''4e3ddeb6f93a46b284c2157990c7d4a6''::uuid, ''2026-12-31 19:09:58.398885+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100105' WHERE "shop_order"."id" = 105, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (105, 1798744198) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *29
+          events: *42
+          trace: *43
+          reached: 0
+          exchanges: *44
+          endings: *45
+          logs: {}
+          state:
+            clock: {start: 1798744198.1761627, length: 0.2920365333557129}
+            changes:
+            - table: *12
+              row: ["105", "1", "2", ORD-100105, "4e3ddeb6-f93a-46b2-84c2-157990c7d4a6", "2026-12-31 19:09:58.398885+00"]
+              count: 1
+            - table: *13
+              row: ["205", "105", "1798744198"]
+              count: 1
+            - *14
+            - *15
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *16
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *26
+          fault: null
+          steps:
+          - *27
+          - *28
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''38dcc253aee14a8398fcb6811f849e07''::uuid, ''2026-12-31 19:09:58.729939+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100106' WHERE "shop_order"."id" = 106, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (106, 1798583158) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *28
-          - *40
-          events: *41
-          trace: *42
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (106, 1798744198) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *29
+          - *30
+          events: *31
+          trace: *32
           reached: 0
-          exchanges: *43
-          endings: *44
+          exchanges: *33
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798583158.7257714, length: 1.3652210235595703}
+            clock: {start: 1798744198.5320013, length: 0.32892918586730957}
             changes:
             - table: *12
-              row: ["106", "1", "2", ORD-100106, deeae740-c644-4a9a-a007-68d6883b624e, "2026-12-29 22:25:58.79222+00"]
+              row: ["106", "1", "2", ORD-100106, "38dcc253-aee1-4a83-98fc-b6811f849e07", "2026-12-31 19:09:58.729939+00"]
               count: 1
             - table: *13
-              row: ["206", "106", "1798583158"]
+              row: ["206", "106", "1798744198"]
               count: 1
             - *14
             - *15
@@ -446,37 +371,30 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *26
           fault: null
           steps:
-          - *26
           - *27
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''d65fa8ad4c5848c98deee9536c88b3ab''::uuid, ''2026-12-29 22:26:00.266694+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *40
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100107' WHERE "shop_order"."id" = 107, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (107, 1798583160) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *28
-          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 3}, {Ended: A}]
-          trace:
-          - *56
-          - *57
-          - *58
-          - *59
-          - *60
-          - *61
-          - [*55, 3]
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''17c49dfe4ca44b7390ecac63535daf3b''::uuid, ''2026-12-31 19:09:59.280651+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100107' WHERE "shop_order"."id" = 107, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (107, 1798744199) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *29
+          - *30
+          events: *31
+          trace: *32
           reached: 0
-          exchanges: *43
-          endings: *44
+          exchanges: *33
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798583160.1204383, length: 0.2106914520263672}
+            clock: {start: 1798744198.9758584, length: 1.774846076965332}
             changes:
             - table: *12
-              row: ["107", "1", "2", ORD-100107, d65fa8ad-4c58-48c9-8dee-e9536c88b3ab, "2026-12-29 22:26:00.266694+00"]
+              row: ["107", "1", "2", ORD-100107, "17c49dfe-4ca4-4b73-90ec-ac63535daf3b", "2026-12-31 19:09:59.280651+00"]
               count: 1
             - table: *13
-              row: ["207", "107", "1798583160"]
+              row: ["207", "107", "1798744199"]
               count: 1
             - *14
             - *15
@@ -488,37 +406,72 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *26
           fault: null
           steps:
-          - *17
-          - *18
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''2fb3c5ba4b484304b32e5150580dccfd''::uuid, ''2026-12-29 22:26:00.521372+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100108' WHERE "shop_order"."id" = 108, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (108, 1798583160) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *35
-          - *19
-          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 6}, {Ended: A}, {Answered: 5}, {Ended: B}]
-          trace:
-          - *62
-          - *63
-          - *64
-          - *65
-          - *66
-          - [*67, 6]
-          - [*68, 5]
+          - *27
+          - *28
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''bab53d3a84cd46c587a92643047cc265''::uuid, ''2026-12-31 19:10:01.134370+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100108' WHERE "shop_order"."id" = 108, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (108, 1798744201) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *29
+          - *30
+          events: *31
+          trace: *32
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *33
+          endings: *34
           logs: {}
           state:
-            clock: {start: 1798583160.365793, length: 0.31173062324523926}
+            clock: {start: 1798744200.8474324, length: 0.4586005210876465}
             changes:
             - table: *12
-              row: ["108", "1", "1", ORD-100108, "2fb3c5ba-4b48-4304-b32e-5150580dccfd", "2026-12-29 22:26:00.521372+00"]
+              row: ["108", "1", "2", ORD-100108, bab53d3a-84cd-46c5-87a9-2643047cc265, "2026-12-31 19:10:01.13437+00"]
               count: 1
             - table: *13
-              row: ["208", "108", "1798583160"]
+              row: ["208", "108", "1798744201"]
+              count: 1
+            - *14
+            - *15
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *16
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *17
+          fault: null
+          steps:
+          - *18
+          - *19
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''151a402f5f8e40559cd24434b225da62''::uuid, ''2026-12-31 19:10:01.749558+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100109' WHERE "shop_order"."id" = 109, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *21
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (109, 1798744201) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *20
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 4}, {Ended: B}]
+          trace:
+          - *46
+          - *47
+          - *48
+          - *49
+          - [*50, 5]
+          - [*51, 6]
+          - [*52, 4]
+          reached: 0
+          exchanges: *24
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798744201.3983946, length: 0.4784519672393799}
+            changes:
+            - table: *12
+              row: ["109", "1", "1", ORD-100109, "151a402f-5f8e-4055-9cd2-4434b225da62", "2026-12-31 19:10:01.749558+00"]
+              count: 1
+            - table: *13
+              row: ["209", "109", "1798744201"]
               count: 1
             - *14
             - *15
@@ -531,44 +484,44 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &70 {order: [A, B], pauses: [*20]}
+            plan: &56 {order: [A, B], pauses: [*53], swaps_workers: false}
             fault: null
             steps:
-            - *17
-            - &71 {slot: A, statement: *6, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &84 {Written: {matched: 0, changed: 0}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &72 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &73 {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''49714d3dc18248ba898929a6d4817384''::uuid, ''2026-12-29 22:25:57.829812+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100007' WHERE "shop_order"."id" = 7, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (7, 1798583157) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &74 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *19
-            - &75 {slot: A, statement: &85 {Sql: [[INSERT INTO "shop_audit" ("text") VALUES ('lost the race') RETURNING "shop_audit"."id", []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &76 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Ended: A}]
-            trace: &77
-            - *62
-            - [&86 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&87 {id: *29, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *30, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *31, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 7]
-            - [{id: *20, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&88 {id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 8]
-            - [{id: &98 {actor: A, label: 3085953471, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - *18
+            - &57 {slot: A, statement: *6, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &75 {Written: {matched: 0, changed: 0}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &58 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &59 {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''a45eecaf6d544b23bb9aa3fd8cc2917f''::uuid, ''2026-12-31 19:09:55.881060+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100005' WHERE "shop_order"."id" = 5, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (5, 1798744195) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &60 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *20
+            - &61 {slot: A, statement: &76 {Sql: [[INSERT INTO "shop_audit" ("text") VALUES ('lost the race') RETURNING "shop_audit"."id", []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: &62 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+            trace: &63
+            - *46
+            - [&78 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&79 {id: *35, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *36, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *37, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *38, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *39, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - [{id: *53, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [&80 {id: *54, position: 0, pauses_before: 1, is_uncontended: true}, 8]
+            - [{id: &93 {actor: A, label: 3085953471, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 9]
             reached: 1
-            exchanges: &78 [*69, *34]
-            endings: *44
+            exchanges: &64 [*55, *40]
+            endings: *34
             logs: {}
             state:
-              clock: {start: 1798583157.7080183, length: 0.1808469295501709}
+              clock: {start: 1798744195.5198834, length: 0.4263772964477539}
               changes:
-              - {table: &79 {name: shop_audit, columns: [*3, {name: text, is_key: false, data_type: "", is_generated: false}], quoted: public.shop_audit, is_view: false}, row: ["1", lost the race], count: 1}
+              - {table: &65 {name: shop_audit, columns: [*3, {name: text, is_key: false, data_type: "", is_generated: false}], quoted: public.shop_audit, is_view: false}, row: ["1", lost the race], count: 1}
               - table: *12
-                row: ["7", "1", "2", ORD-100007, "49714d3d-c182-48ba-8989-29a6d4817384", "2026-12-29 22:25:57.829812+00"]
+                row: ["5", "1", "2", ORD-100005, a45eecaf-6d54-4b23-bb9a-a3fd8cc2917f, "2026-12-31 19:09:55.88106+00"]
                 count: 1
               - table: *13
-                row: ["107", "7", "1798583157"]
+                row: ["105", "5", "1798744195"]
                 count: 1
               - *14
               - *15
@@ -581,34 +534,34 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *70
+          - plan: *56
             fault: null
             steps:
-            - *17
-            - *71
-            - *72
-            - *73
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''ee925b49812c41ad8eea806216e1b3a7''::uuid, ''2026-12-29 22:26:01.074648+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100109' WHERE "shop_order"."id" = 109, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (109, 1798583161) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *74
-            - *19
-            - *75
-            events: *76
-            trace: *77
+            - *18
+            - *57
+            - *58
+            - *59
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''e8ab3ff2085548b9893a77193c5fab64''::uuid, ''2026-12-31 19:10:02.690748+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100110' WHERE "shop_order"."id" = 110, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (110, 1798744202) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *60
+            - *20
+            - *61
+            events: *62
+            trace: *63
             reached: 1
-            exchanges: *78
-            endings: *44
+            exchanges: *64
+            endings: *34
             logs: {}
             state:
-              clock: {start: 1798583160.7130945, length: 0.6484873294830322}
+              clock: {start: 1798744201.9596038, length: 0.8597936630249023}
               changes:
-              - {table: *79, row: ["2", lost the race], count: 1}
+              - {table: *65, row: ["2", lost the race], count: 1}
               - table: *12
-                row: ["109", "1", "2", ORD-100109, ee925b49-812c-41ad-8eea-806216e1b3a7, "2026-12-29 22:26:01.074648+00"]
+                row: ["110", "1", "2", ORD-100110, e8ab3ff2-0855-48b9-893a-77193c5fab64, "2026-12-31 19:10:02.690748+00"]
                 count: 1
               - table: *13
-                row: ["209", "109", "1798583161"]
+                row: ["210", "110", "1798744202"]
                 count: 1
               - *14
               - *15
@@ -622,30 +575,71 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[leftover, 1], {opener: *9, unaffected: []}]}
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: &70 {order: [A], pauses: [], swaps_workers: false}
           fault: null
           steps:
-          - *17
           - *18
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''7fa9e68260794da1a8e7abbba735ad54''::uuid, ''2026-12-29 22:26:03.067455+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100111' WHERE "shop_order"."id" = 111, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (111, 1798583163) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *19
-          events: *80
-          trace: *81
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''d4340ac7019f4493b4319d5942c6c51c''::uuid, ''2026-12-31 19:10:04.166035+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100112' WHERE "shop_order"."id" = 112, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (112, 1798744204) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *20
+          events: &71 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+          trace: &72
+          - [{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0]
+          - [{id: *53, position: 0, pauses_before: 0, is_uncontended: true}, 1]
+          - [{id: *66, position: 0, pauses_before: 0, is_uncontended: true}, 2]
+          - [{id: *67, position: 0, pauses_before: 0, is_uncontended: true}, 3]
+          - [{id: *68, position: 0, pauses_before: 0, is_uncontended: true}, 4]
+          - [{id: *54, position: 0, pauses_before: 0, is_uncontended: true}, 5]
           reached: 0
-          exchanges: *82
-          endings: *83
+          exchanges: &73 [*69]
+          endings: &74 {A: *11}
           logs: {}
           state:
-            clock: {start: 1798583162.6499012, length: 0.548344612121582}
+            clock: {start: 1798744203.844605, length: 0.38578271865844727}
             changes:
             - table: *12
-              row: ["111", "1", "1", ORD-100111, "7fa9e682-6079-4da1-a8e7-abbba735ad54", "2026-12-29 22:26:03.067455+00"]
+              row: ["112", "1", "1", ORD-100112, d4340ac7-019f-4493-b431-9d5942c6c51c, "2026-12-31 19:10:04.166035+00"]
               count: 1
             - table: *13
-              row: ["211", "111", "1798583163"]
+              row: ["212", "112", "1798744204"]
+              count: 1
+            - *14
+            - *15
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *16
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *70
+          fault: null
+          steps:
+          - *18
+          - *19
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''2376482d28624b1da89a33866f754cec''::uuid, ''2026-12-31 19:10:04.576267+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100113' WHERE "shop_order"."id" = 113, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (113, 1798744204) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *20
+          events: *71
+          trace: *72
+          reached: 0
+          exchanges: *73
+          endings: *74
+          logs: {}
+          state:
+            clock: {start: 1798744204.2966728, length: 0.3814353942871094}
+            changes:
+            - table: *12
+              row: ["113", "1", "1", ORD-100113, "2376482d-2862-4b1d-a89a-33866f754cec", "2026-12-31 19:10:04.576267+00"]
+              count: 1
+            - table: *13
+              row: ["213", "113", "1798744204"]
               count: 1
             - *14
             - *15
@@ -658,44 +652,44 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*24]}
+            plan: {order: [A, B], pauses: [*54], swaps_workers: false}
             fault: null
             steps:
-            - *17
             - *18
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''4dca556aee664df2a561cc14041f9591''::uuid, ''2026-12-29 22:26:01.831635+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100110' WHERE "shop_order"."id" = 110, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (110, 1798583161) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *19
-            - *72
-            - {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *84, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *74
-            - {slot: B, statement: *85, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''b838062b3195456590adc1aab5922662''::uuid, ''2026-12-31 19:10:03.197217+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100111' WHERE "shop_order"."id" = 111, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (111, 1798744203) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *20
+            - *58
+            - {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *75, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *60
+            - {slot: B, statement: *76, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 6}, {Waited: 7}, {Answered: 5}, {Answered: 7}, {Ended: A}, {Answered: 8}, {Answered: 9}, {Ended: B}]
             trace:
-            - *62
-            - *63
-            - *64
-            - *65
-            - *66
-            - [*86, 6]
-            - [*87, 7]
-            - [*88, 5]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: true}, 8]
-            - [{id: &89 {actor: B, label: 3085953471, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+            - *46
+            - *47
+            - *48
+            - *49
+            - *77
+            - [*78, 6]
+            - [*79, 7]
+            - [*80, 5]
+            - [{id: *39, position: 1, pauses_before: 1, is_uncontended: true}, 8]
+            - [{id: &82 {actor: B, label: 3085953471, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 9]
             reached: 1
-            exchanges: *38
-            endings: *39
+            exchanges: *24
+            endings: *25
             logs: {}
             state:
-              clock: {start: 1798583161.4364245, length: 1.1271469593048096}
+              clock: {start: 1798744202.9244857, length: 0.8613839149475098}
               changes:
-              - {table: *79, row: ["3", lost the race], count: 1}
+              - {table: *65, row: ["3", lost the race], count: 1}
               - table: *12
-                row: ["110", "1", "1", ORD-100110, "4dca556a-ee66-4df2-a561-cc14041f9591", "2026-12-29 22:26:01.831635+00"]
+                row: ["111", "1", "1", ORD-100111, b838062b-3195-4565-90ad-c1aab5922662, "2026-12-31 19:10:03.197217+00"]
                 count: 1
               - table: *13
-                row: ["210", "110", "1798583161"]
+                row: ["211", "111", "1798744203"]
                 count: 1
               - *14
               - *15
@@ -713,44 +707,44 @@ Checked:
           count: 4
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*29]}
+            plan: {order: [B, A], pauses: [*35], swaps_workers: false}
             fault: null
             steps:
-            - *26
-            - {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *84, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &91 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *27
+            - {slot: B, statement: *6, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *75, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &84 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *6, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''09f50479d46446579f5ae57440e17090''::uuid, ''2026-12-29 22:26:04.023686+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100112' WHERE "shop_order"."id" = 112, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (112, 1798583164) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &92 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *28
-            - {slot: B, statement: *85, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''91716d7ea5144f85858c41193081b635''::uuid, ''2026-12-31 19:10:07.631019+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100117' WHERE "shop_order"."id" = 117, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (117, 1798744207) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &85 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *29
+            - {slot: B, statement: *76, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Ended: B}]
             trace:
-            - *56
-            - [&95 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&96 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [{id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 7]
-            - [{id: *29, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&97 {id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 8]
-            - [{id: *89, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - *81
+            - [&90 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&91 {id: *53, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *66, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *67, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *68, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *54, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - [{id: *35, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [&92 {id: *39, position: 0, pauses_before: 1, is_uncontended: true}, 8]
+            - [{id: *82, position: 0, pauses_before: 1, is_uncontended: true}, 9]
             reached: 1
-            exchanges: [*90, *25]
-            endings: *39
+            exchanges: [*83, *69]
+            endings: *25
             logs: {}
             state:
-              clock: {start: 1798583163.322683, length: 0.863271951675415}
+              clock: {start: 1798744207.1013641, length: 0.6458721160888672}
               changes:
-              - {table: *79, row: ["4", lost the race], count: 1}
+              - {table: *65, row: ["7", lost the race], count: 1}
               - table: *12
-                row: ["112", "1", "1", ORD-100112, "09f50479-d464-4657-9f5a-e57440e17090", "2026-12-29 22:26:04.023686+00"]
+                row: ["117", "1", "1", ORD-100117, "91716d7e-a514-4f85-858c-41193081b635", "2026-12-31 19:10:07.631019+00"]
                 count: 1
               - table: *13
-                row: ["212", "112", "1798583164"]
+                row: ["217", "117", "1798744207"]
                 count: 1
               - *14
               - *15
@@ -761,51 +755,51 @@ Checked:
               ports: *16
               delay_queues: []
               has_unread_keys: false
-          number: 3
+          number: 6
           replays: []
           controls: []
           has_late_job: false
           count: 1
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*33]}
+            plan: {order: [B, A], pauses: [*39], swaps_workers: false}
             fault: null
             steps:
-            - *26
             - *27
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''cab3aa181fbe41828e9062aba5a1b83c''::uuid, ''2026-12-29 22:26:04.687138+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100113' WHERE "shop_order"."id" = 113, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (113, 1798583164) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *28
-            - *91
-            - {slot: A, statement: *6, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *84, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *92
-            - {slot: A, statement: *85, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''a6e62680d18846dbbe1984339fa6aea5''::uuid, ''2026-12-31 19:10:08.062432+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100118' WHERE "shop_order"."id" = 118, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (118, 1798744208) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *29
+            - *84
+            - {slot: A, statement: *6, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *75, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *85
+            - {slot: A, statement: *76, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 6}, {Waited: 7}, {Answered: 5}, {Answered: 7}, {Ended: B}, {Answered: 8}, {Answered: 9}, {Ended: A}]
             trace:
-            - *56
-            - *57
-            - *58
-            - *93
-            - *94
-            - [*95, 6]
-            - [*96, 7]
-            - [*97, 5]
-            - [{id: *24, position: 1, pauses_before: 1, is_uncontended: true}, 8]
-            - [{id: *98, position: 1, pauses_before: 1, is_uncontended: true}, 9]
+            - *81
+            - *86
+            - *87
+            - *88
+            - *89
+            - [*90, 6]
+            - [*91, 7]
+            - [*92, 5]
+            - [{id: *54, position: 1, pauses_before: 1, is_uncontended: true}, 8]
+            - [{id: *93, position: 1, pauses_before: 1, is_uncontended: true}, 9]
             reached: 1
-            exchanges: *43
-            endings: *44
+            exchanges: *33
+            endings: *34
             logs: {}
             state:
-              clock: {start: 1798583164.2724106, length: 0.7682127952575684}
+              clock: {start: 1798744207.861112, length: 0.578312873840332}
               changes:
-              - {table: *79, row: ["5", lost the race], count: 1}
+              - {table: *65, row: ["8", lost the race], count: 1}
               - table: *12
-                row: ["113", "1", "2", ORD-100113, cab3aa18-1fbe-4182-8e90-62aba5a1b83c, "2026-12-29 22:26:04.687138+00"]
+                row: ["118", "1", "2", ORD-100118, a6e62680-d188-46db-be19-84339fa6aea5, "2026-12-31 19:10:08.062432+00"]
                 count: 1
               - table: *13
-                row: ["213", "113", "1798583164"]
+                row: ["218", "118", "1798744208"]
                 count: 1
               - *14
               - *15
@@ -816,7 +810,7 @@ Checked:
               ports: *16
               delay_queues: []
               has_unread_keys: false
-          number: 4
+          number: 7
           replays: []
           controls: []
           has_late_job: false
@@ -827,8 +821,12 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 122991467, occurrence: 0}, [&101 {file: dj.py, line: 133, function: decrement_if_in_stock, is_package: false}, {file: dj.py, line: 196, function: f_conditional, is_package: false}, {file: dj.py, line: 267, function: audited, is_package: false}, &99 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 157521163, occurrence: 0}, [&100 {file: dj.py, line: 125, function: in_stock, is_package: false}, {file: dj.py, line: 265, function: audited, is_package: false}, *99]]]
-          naming_table: [[157521163, *100], [122991467, *101]]
+          traces:
+          - [*9, [&95 {file: dj.py, line: 125, function: in_stock, is_package: false}, {file: dj.py, line: 265, function: audited, is_package: false}, &94 {file: dj.py, line: 389, function: purchase, is_package: false}]]
+          - [*53, [&96 {file: dj.py, line: 133, function: decrement_if_in_stock, is_package: false}, {file: dj.py, line: 196, function: f_conditional, is_package: false}, {file: dj.py, line: 267, function: audited, is_package: false}, *94]]
+          - [*93, [&97 {file: dj.py, line: 269, function: audited, is_package: false}, *94]]
+          naming_table: [[157521163, *95], [122991467, *96], [3085953471, *97]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

@@ -1,49 +1,64 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [bookings, orders, products, redemptions], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [bookings, orders, products, redemptions]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {bookings: ["1:id"], orders: ["1:id"], products: ["1:id"], redemptions: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [10, 3], missed: [0, 0], pending: [0, 7]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [10, 2], missed: [0, 0], pending: [0, 8]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &28 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &46
-        - &28 {slot: A, statement: &2 {Sql: [[SELECT lock_version FROM products WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [lock_version], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &29 {slot: A, statement: &4 {Sql: [[UPDATE products SET lock_version = 1 WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &30 {slot: A, statement: &5 {Sql: [[SELECT stock FROM products WHERE id = $1, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &11 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &31 {slot: A, statement: &12 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &32 {slot: A, statement: &68 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &33 {slot: A, statement: &6 {Sql: [[UPDATE products SET lock_version = 0 WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &56 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &57 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &13 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &59 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &47 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-        trace: &48
-        - &60 [&81 {id: &18 {actor: A, label: 1700086191, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &62 [&82 {id: &19 {actor: A, label: 2673599260, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &63 [&83 {id: &20 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&84 {id: &34 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&85 {id: &35 {actor: A, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [&86 {id: &21 {actor: A, label: 2673599260, occurrence: 1}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
-        - [&87 {id: &14 {actor: B, label: 1700086191, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
-        - &88 [{id: &15 {actor: B, label: 2673599260, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
-        - &89 [{id: &16 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
-        - &90 [{id: &17 {actor: B, label: 2673599260, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        steps: &29
+        - &40 {slot: A, statement: &2 {Sql: [[SELECT lock_version FROM products WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [lock_version], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &41 {slot: A, statement: &4 {Sql: [[UPDATE products SET lock_version = 1 WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &53 {slot: A, statement: &5 {Sql: [[SELECT stock FROM products WHERE id = $1, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &11 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &54 {slot: A, statement: &12 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &55 {slot: A, statement: &65 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &46 {slot: A, statement: &6 {Sql: [[UPDATE products SET lock_version = 0 WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &42 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &43 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &79 {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &13 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &45 {slot: B, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &30 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+        trace: &31
+        - &47 [{id: &18 {actor: A, label: 1700086191, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &56 [&80 {id: &19 {actor: A, label: 2673599260, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &57 [&81 {id: &20 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&82 {id: &52 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&83 {id: &59 {actor: A, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [&84 {id: &21 {actor: A, label: 2673599260, occurrence: 1}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [&85 {id: &14 {actor: B, label: 1700086191, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - &86 [{id: &15 {actor: B, label: 2673599260, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - &87 [{id: &16 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - &88 [{id: &17 {actor: B, label: 2673599260, occurrence: 1}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
         reached: 0
-        exchanges: &49 [&36 {slot: A, request: 'GET /flag_lock?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &71 {slot: B, request: 'GET /flag_lock?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &50 {A: &23 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &22 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &32 [&70 {slot: A, request: 'GET /flag_lock?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &69 {slot: B, request: 'GET /flag_lock?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &33 {A: &23 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &22 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798582868.464304, length: 0.17563843727111816}
+          clock: {start: 1798744198.847608, length: 0.45949482917785645}
           changes:
           - table: &24
               name: orders
               columns: [&7 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, &8 {name: created_at, is_key: false, data_type: "", is_generated: false}, &9 {name: updated_at, is_key: false, data_type: "", is_generated: false}]
               quoted: public.orders
               is_view: false
-            row: ["2", "1", "1", "2026-12-29 22:21:08.539946", null]
+            row: ["2", "1", "1", "2026-12-31 19:09:59.086172", null]
             count: 1
           - &25
             table: &10
@@ -61,43 +76,43 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &27 [16824, 19247, 25532, 26361, 33027, 33523, 33557, 34461, 34857, 34915, 35135, 35433, 35973, 36299, 36651, 38637, 39111, 39123, 42503, 44743, 45989, 46259]
+          ports: &27 [12579, 17046, 18760, 28704, 32961, 33173, 33193, 33395, 33629, 34495, 36501, 37371, 37759, 39205, 39553, 40431, 41221, 41979, 44127, 45989, 46149, 46657]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &34 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &51
-        - &37 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &38 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &39 {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *11, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &40 {slot: B, statement: *12, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &41 {slot: B, statement: &58 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &42 {slot: B, statement: *6, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &66 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &67 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &35
+        - &61 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &62 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &71 {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *11, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &72 {slot: B, statement: *12, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &74 {slot: B, statement: &44 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &67 {slot: B, statement: *6, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &63 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &64 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &69 {slot: A, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &52 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
-        trace: &53
-        - &70 [&96 {id: *14, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &73 [&97 {id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &74 [&98 {id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&99 {id: &43 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&100 {id: &44 {actor: B, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &66 {slot: A, statement: *6, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &36 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+        trace: &37
+        - &68 [&96 {id: *14, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &75 [&97 {id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &76 [&98 {id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&99 {id: &48 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&100 {id: &49 {actor: B, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
         - [&101 {id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 5]
         - [&102 {id: *18, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - &103 [{id: *19, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         - &104 [{id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 8]
         - &105 [{id: *21, position: 1, pauses_before: 0, is_uncontended: true}, 9]
         reached: 0
-        exchanges: &54 [&45 {slot: B, request: 'GET /flag_lock?buyer=2', status: 200, location: null, is_dropped: false, body: []}, &61 {slot: A, request: 'GET /flag_lock?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &55 {A: *22, B: *23}
+        exchanges: &38 [&51 {slot: B, request: 'GET /flag_lock?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &50 {slot: A, request: 'GET /flag_lock?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &39 {A: *22, B: *23}
         logs: {}
         state:
-          clock: {start: 1798582868.6601744, length: 0.3175995349884033}
+          clock: {start: 1798744199.3403456, length: 0.33160901069641113}
           changes:
           - table: *24
-            row: ["3", "1", "2", "2026-12-29 22:21:08.804074", null]
+            row: ["3", "1", "2", "2026-12-31 19:09:59.452769", null]
             count: 1
           - *25
           - *26
@@ -108,92 +123,20 @@ Checked:
           ports: *27
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *28
         fault: null
-        steps:
-        - *28
-        - *29
-        - *30
-        - *31
-        - *32
-        - *33
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace:
-        - [{id: *18, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *19, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *20, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *34, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *35, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 5]
+        steps: *29
+        events: *30
+        trace: *31
         reached: 0
-        exchanges: [*36]
-        endings: {A: *23}
+        exchanges: *32
+        endings: *33
         logs: {}
         state:
-          clock: {start: 1798582868.9971213, length: 0.10876774787902832}
+          clock: {start: 1798744199.7064548, length: 0.3473846912384033}
           changes:
           - table: *24
-            row: ["4", "1", "1", "2026-12-29 22:21:09.092575", null]
-            count: 1
-          - *25
-          - *26
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *27
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - *37
-        - *38
-        - *39
-        - *40
-        - *41
-        - *42
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace:
-        - [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *15, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *16, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *43, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *44, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *17, position: 0, pauses_before: 0, is_uncontended: true}, 5]
-        reached: 0
-        exchanges: [*45]
-        endings: {B: *23}
-        logs: {}
-        state:
-          clock: {start: 1798582869.123501, length: 0.12162017822265625}
-          changes:
-          - table: *24
-            row: ["5", "1", "2", "2026-12-29 22:21:09.189137", null]
-            count: 1
-          - *25
-          - *26
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *27
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *46
-        events: *47
-        trace: *48
-        reached: 0
-        exchanges: *49
-        endings: *50
-        logs: {}
-        state:
-          clock: {start: 1798582869.2743945, length: 0.25523972511291504}
-          changes:
-          - table: *24
-            row: ["6", "1", "1", "2026-12-29 22:21:09.375067", null]
+            row: ["4", "1", "1", "2026-12-31 19:09:59.86198", null]
             count: 1
           - *25
           - *26
@@ -207,20 +150,20 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *34
           fault: null
-          steps: *51
-          events: *52
-          trace: *53
+          steps: *35
+          events: *36
+          trace: *37
           reached: 0
-          exchanges: *54
-          endings: *55
+          exchanges: *38
+          endings: *39
           logs: {}
           state:
-            clock: {start: 1798582869.858803, length: 0.24081826210021973}
+            clock: {start: 1798744200.7048845, length: 0.5083017349243164}
             changes:
             - table: *24
-              row: ["8", "1", "2", "2026-12-29 22:21:09.984881", null]
+              row: ["6", "1", "2", "2026-12-31 19:10:00.892708", null]
               count: 1
             - *25
             - *26
@@ -233,40 +176,40 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*19]}
+            plan: {order: [A, B], pauses: [*19], swaps_workers: false}
             fault: null
             steps:
-            - *28
-            - *29
-            - *56
-            - *57
+            - *40
+            - *41
+            - *42
+            - *43
             - &92 {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *11, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - &93 {slot: B, statement: *12, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &94 {slot: B, statement: *58, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *59
+            - &94 {slot: B, statement: *44, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *45
             - &95 {slot: A, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *33
+            - *46
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Ended: A}]
             trace:
-            - *60
-            - &107 [&64 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - *47
+            - &107 [&58 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 2]
             - &108 [{id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - &109 [{id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *43, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *48, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *49, position: 1, pauses_before: 1, is_uncontended: false}, 6]
             - [{id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 7]
             - [{id: *19, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - [{id: *20, position: 0, pauses_before: 1, is_uncontended: true}, 8]
-            - [&65 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - [&60 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 9]
             reached: 1
-            exchanges: &106 [*61, *45]
-            endings: *55
+            exchanges: &106 [*50, *51]
+            endings: *39
             logs: {}
             state:
-              clock: {start: 1798582869.5835125, length: 0.24748778343200684}
+              clock: {start: 1798744200.167847, length: 0.4877638816833496}
               changes:
               - table: *24
-                row: ["7", "1", "2", "2026-12-29 22:21:09.750218", null]
+                row: ["5", "1", "2", "2026-12-31 19:10:00.519489", null]
                 count: 1
               - *25
               - *26
@@ -284,34 +227,34 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*34]}
+            plan: {order: [A, B], pauses: [*52], swaps_workers: false}
             fault: null
             steps:
-            - *28
-            - *29
-            - *30
-            - *31
-            - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &72 {Rows: {columns: [lock_version], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *32
-            - *33
+            - *40
+            - *41
+            - *53
+            - *54
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &73 {Rows: {columns: [lock_version], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *55
+            - *46
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: A}]
             trace:
-            - *60
-            - *62
-            - *63
-            - [*64, 4]
-            - [{id: *34, position: 0, pauses_before: 1, is_uncontended: true}, 3]
-            - [{id: *35, position: 0, pauses_before: 1, is_uncontended: true}, 5]
-            - [*65, 6]
+            - *47
+            - *56
+            - *57
+            - [*58, 4]
+            - [{id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - [{id: *59, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - [*60, 6]
             reached: 1
-            exchanges: *49
-            endings: *50
+            exchanges: *32
+            endings: *33
             logs: {}
             state:
-              clock: {start: 1798582870.1252081, length: 0.2144019603729248}
+              clock: {start: 1798744201.328979, length: 0.48012495040893555}
               changes:
               - table: *24
-                row: ["9", "1", "1", "2026-12-29 22:21:10.305564", null]
+                row: ["7", "1", "1", "2026-12-31 19:10:01.754081", null]
                 count: 1
               - *25
               - *26
@@ -329,40 +272,40 @@ Checked:
           count: 5
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*15]}
+            plan: {order: [B, A], pauses: [*15], swaps_workers: false}
             fault: null
             steps:
-            - *37
-            - *38
+            - *61
+            - *62
+            - *63
+            - *64
+            - {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *11, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *12, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *65, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *66
+            - {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *67
-            - &77 {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *11, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &78 {slot: A, statement: *12, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &79 {slot: A, statement: *68, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *69
-            - &80 {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *42
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Ended: B}]
             trace:
-            - *70
-            - [&75 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - *68
+            - [&77 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 2]
             - [{id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [{id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *34, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *35, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *52, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *59, position: 1, pauses_before: 1, is_uncontended: false}, 6]
             - [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 7]
             - [{id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - [{id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 8]
-            - [&76 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - [&78 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 9]
             reached: 1
-            exchanges: &91 [*71, *36]
-            endings: *50
+            exchanges: [*69, *70]
+            endings: *33
             logs: {}
             state:
-              clock: {start: 1798582870.3928084, length: 0.3396880626678467}
+              clock: {start: 1798744203.462601, length: 0.44948816299438477}
               changes:
               - table: *24
-                row: ["10", "1", "1", "2026-12-29 22:21:10.632265", null]
+                row: ["11", "1", "1", "2026-12-31 19:10:03.820673", null]
                 count: 1
               - *25
               - *26
@@ -373,41 +316,41 @@ Checked:
               ports: *27
               delay_queues: []
               has_unread_keys: false
-          number: 3
+          number: 6
           replays: []
           controls: []
           has_late_job: false
           count: 1
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*43]}
+            plan: {order: [B, A], pauses: [*48], swaps_workers: false}
             fault: null
             steps:
-            - *37
-            - *38
-            - *39
-            - *40
-            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *72, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *41
-            - *42
+            - *61
+            - *62
+            - *71
+            - *72
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *73, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *74
+            - *67
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Ended: A}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Ended: B}]
             trace:
-            - *70
-            - *73
-            - *74
-            - [*75, 4]
-            - [{id: *43, position: 0, pauses_before: 1, is_uncontended: true}, 3]
-            - [{id: *44, position: 0, pauses_before: 1, is_uncontended: true}, 5]
-            - [*76, 6]
+            - *68
+            - *75
+            - *76
+            - [*77, 4]
+            - [{id: *48, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - [{id: *49, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - [*78, 6]
             reached: 1
-            exchanges: *54
-            endings: *55
+            exchanges: *38
+            endings: *39
             logs: {}
             state:
-              clock: {start: 1798582870.7751176, length: 0.29025864601135254}
+              clock: {start: 1798744203.9808662, length: 0.3629729747772217}
               changes:
               - table: *24
-                row: ["11", "1", "2", "2026-12-29 22:21:11.024821", null]
+                row: ["12", "1", "2", "2026-12-31 19:10:04.312361", null]
                 count: 1
               - *25
               - *26
@@ -418,26 +361,26 @@ Checked:
               ports: *27
               delay_queues: []
               has_unread_keys: false
-          number: 4
+          number: 7
           replays: []
           controls: []
           has_late_job: false
-          count: 5
+          count: 4
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *28
           fault: null
-          steps: *46
-          events: *47
-          trace: *48
+          steps: *29
+          events: *30
+          trace: *31
           reached: 0
-          exchanges: *49
-          endings: *50
+          exchanges: *32
+          endings: *33
           logs: {}
           state:
-            clock: {start: 1798582873.5083728, length: 0.13566160202026367}
+            clock: {start: 1798744206.3310235, length: 0.3137984275817871}
             changes:
             - table: *24
-              row: ["22", "1", "1", "2026-12-29 22:21:13.536104", null]
+              row: ["19", "1", "1", "2026-12-31 19:10:06.440866", null]
               count: 1
             - *25
             - *26
@@ -449,90 +392,40 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *28
           fault: null
-          steps: *46
-          events: *47
-          trace: *48
-          reached: 0
-          exchanges: *49
-          endings: *50
-          logs: {}
-          state:
-            clock: {start: 1798582873.6644876, length: 0.14203429222106934}
-            changes:
-            - table: *24
-              row: ["23", "1", "1", "2026-12-29 22:21:13.737367", null]
-              count: 1
-            - *25
-            - *26
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *27
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *46
-          events: *47
-          trace: *48
-          reached: 0
-          exchanges: *49
-          endings: *50
-          logs: {}
-          state:
-            clock: {start: 1798582873.8331325, length: 1.3755605220794678}
-            changes:
-            - table: *24
-              row: ["24", "1", "1", "2026-12-29 22:21:13.959108", null]
-              count: 1
-            - *25
-            - *26
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *27
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - *37
-          - *66
-          - *67
-          - *77
-          - *78
-          - *79
-          - *69
-          - *38
-          - *80
+          steps: &89
+          - *40
           - *42
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 0}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-          trace:
-          - [*81, 1]
-          - [*82, 2]
-          - [*83, 3]
-          - [*84, 4]
-          - [*85, 5]
-          - [*86, 6]
-          - [*87, 0]
+          - *41
+          - *53
+          - *54
+          - *55
+          - *46
+          - *43
+          - *79
+          - *45
+          events: &90 [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 1}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+          trace: &91
+          - *47
+          - [*80, 2]
+          - [*81, 3]
+          - [*82, 4]
+          - [*83, 5]
+          - [*84, 6]
+          - [*85, 1]
+          - *86
+          - *87
           - *88
-          - *89
-          - *90
           reached: 0
-          exchanges: *91
-          endings: *50
+          exchanges: *32
+          endings: *33
           logs: {}
           state:
-            clock: {start: 1798582875.293352, length: 0.42687010765075684}
+            clock: {start: 1798744206.714247, length: 0.34973907470703125}
             changes:
             - table: *24
-              row: ["25", "1", "1", "2026-12-29 22:21:15.544482", null]
+              row: ["20", "1", "1", "2026-12-31 19:10:06.947427", null]
               count: 1
             - *25
             - *26
@@ -544,19 +437,69 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *28
+          fault: null
+          steps: *29
+          events: *30
+          trace: *31
+          reached: 0
+          exchanges: *32
+          endings: *33
+          logs: {}
+          state:
+            clock: {start: 1798744207.1385944, length: 1.4702849388122559}
+            changes:
+            - table: *24
+              row: ["21", "1", "1", "2026-12-31 19:10:07.308299", null]
+              count: 1
+            - *25
+            - *26
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *27
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *28
+          fault: null
+          steps: *89
+          events: *90
+          trace: *91
+          reached: 0
+          exchanges: *32
+          endings: *33
+          logs: {}
+          state:
+            clock: {start: 1798744208.6596887, length: 0.220872163772583}
+            changes:
+            - table: *24
+              row: ["22", "1", "1", "2026-12-31 19:10:08.823484", null]
+              count: 1
+            - *25
+            - *26
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *27
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *34
           fault: null
           steps:
-          - *28
-          - *56
-          - *57
+          - *40
+          - *42
+          - *43
           - *92
           - *93
           - *94
-          - *59
-          - *29
+          - *45
+          - *41
           - *95
-          - *33
+          - *46
           events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 0}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
           trace:
           - [*96, 1]
@@ -571,13 +514,13 @@ Checked:
           - *105
           reached: 0
           exchanges: *106
-          endings: *55
+          endings: *39
           logs: {}
           state:
-            clock: {start: 1798582875.7477376, length: 0.18754935264587402}
+            clock: {start: 1798744208.92365, length: 0.2362992763519287}
             changes:
             - table: *24
-              row: ["26", "1", "2", "2026-12-29 22:21:15.875437", null]
+              row: ["23", "1", "2", "2026-12-31 19:10:09.08372", null]
               count: 1
             - *25
             - *26
@@ -590,47 +533,47 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &110 {order: [A, B], pauses: [*19, *43]}
+            plan: &110 {order: [A, B], pauses: [*19, *48], swaps_workers: false}
             fault: null
             steps: &111
-            - *28
-            - *29
-            - *56
-            - *57
+            - *40
+            - *41
+            - *42
+            - *43
             - *92
             - *93
-            - *30
-            - *31
-            - *32
-            - *33
+            - *53
+            - *54
+            - *55
+            - *46
             - *94
-            - *59
+            - *45
             events: &112 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}, {Answered: 5}, {Answered: 10}, {Answered: 11}, {Ended: B}]
             trace: &113
-            - *60
+            - *47
             - *107
             - *108
             - *109
             - [{id: *19, position: 0, pauses_before: 2, is_uncontended: false}, 1]
             - [{id: *20, position: 0, pauses_before: 2, is_uncontended: false}, 6]
-            - [{id: *34, position: 0, pauses_before: 2, is_uncontended: false}, 7]
-            - [{id: *35, position: 0, pauses_before: 2, is_uncontended: false}, 8]
+            - [{id: *52, position: 0, pauses_before: 2, is_uncontended: false}, 7]
+            - [{id: *59, position: 0, pauses_before: 2, is_uncontended: false}, 8]
             - [{id: *21, position: 0, pauses_before: 2, is_uncontended: false}, 9]
-            - [{id: *43, position: 1, pauses_before: 2, is_uncontended: true}, 5]
-            - [{id: *44, position: 1, pauses_before: 2, is_uncontended: true}, 10]
+            - [{id: *48, position: 1, pauses_before: 2, is_uncontended: true}, 5]
+            - [{id: *49, position: 1, pauses_before: 2, is_uncontended: true}, 10]
             - [{id: *17, position: 1, pauses_before: 2, is_uncontended: true}, 11]
             reached: 2
-            exchanges: &114 [*36, *45]
+            exchanges: &114 [*70, *51]
             endings: &115 {A: *23, B: *23}
             logs: {}
             state:
-              clock: {start: 1798582873.3107529, length: 0.18359780311584473}
+              clock: {start: 1798744205.9156337, length: 0.3308298587799072}
               changes:
               - table: *24
-                row: ["20", "1", "1", "2026-12-29 22:21:13.454898", null]
+                row: ["17", "1", "1", "2026-12-31 19:10:06.148759", null]
                 count: 1
               - table: *24
-                row: ["21", "1", "2", "2026-12-29 22:21:13.477486", null]
+                row: ["18", "1", "2", "2026-12-31 19:10:06.201194", null]
                 count: 1
               - *25
               - *26
@@ -641,7 +584,7 @@ Checked:
               ports: *27
               delay_queues: []
               has_unread_keys: false
-          number: 13
+          number: 12
           replays:
           - plan: *110
             fault: null
@@ -653,13 +596,13 @@ Checked:
             endings: *115
             logs: {}
             state:
-              clock: {start: 1798582875.9679677, length: 0.2741832733154297}
+              clock: {start: 1798744209.2064567, length: 0.3534200191497803}
               changes:
               - table: *24
-                row: ["27", "1", "1", "2026-12-29 22:21:16.166635", null]
+                row: ["24", "1", "1", "2026-12-31 19:10:09.464392", null]
                 count: 1
               - table: *24
-                row: ["28", "1", "2", "2026-12-29 22:21:16.19671", null]
+                row: ["25", "1", "2", "2026-12-31 19:10:09.531659", null]
                 count: 1
               - *25
               - *26
@@ -673,6 +616,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[race, 13, {window_end: null, sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
+    follow_ups: [[race, 12, {window_end: null, sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
   unchecked: []
+  independent: []
   aborted: null

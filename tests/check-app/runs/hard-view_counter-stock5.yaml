@@ -1,80 +1,85 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [shop_audit, shop_customer, shop_invoice, shop_job, shop_member, shop_order, shop_payment, shop_product]
     indirect: []
     routines: []
     committing: []
     compound: []
+    notifying: []
     triggered: []
     deferred: {}
+    unique: {shop_audit: ["1:id"], shop_customer: ["1:id"], shop_invoice: ["1:id"], shop_job: ["1:id"], shop_member: ["1:id", "2:email"], shop_order: ["1:id"], shop_payment: ["1:id"], shop_product: ["1:id"]}
     cascading: []
     neighbours: {shop_order: [shop_product], shop_product: [shop_order]}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [12, 0], missed: [0, 0], pending: [0, 32]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [12, 0], missed: [0, 0], pending: [0, 32]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &33 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &33 {slot: A, statement: &2 {Sql: [['SELECT "shop_product"."id", "shop_product"."stock", "shop_product"."views", "shop_product"."updated" FROM "shop_product" WHERE "shop_product"."id" = 1 LIMIT 21', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &9 {Rows: {columns: [id, stock, views, updated], first: ["1", "5", "0", "'2026-12-29 22:20:41.748435+00'"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &34 {slot: A, statement: &10 {Sql: [[UPDATE "shop_product" SET "views" = 1 WHERE "shop_product"."id" = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &35 {slot: A, statement: &3 {Sql: [[UPDATE "shop_product" SET "stock" = ("shop_product"."stock" - 1) WHERE ("shop_product"."id" = 1 AND "shop_product"."stock" > 0), []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''ea7f5e7170d54d7c836644f3ebb86ac9''::uuid, ''2026-12-29 22:20:49.616968+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &34 {slot: A, statement: &2 {Sql: [['SELECT "shop_product"."id", "shop_product"."stock", "shop_product"."views", "shop_product"."updated" FROM "shop_product" WHERE "shop_product"."id" = 1 LIMIT 21', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &9 {Rows: {columns: [id, stock, views, updated], first: ["1", "5", "0", "'2026-12-31 19:10:29.330457+00'"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: A, statement: &10 {Sql: [[UPDATE "shop_product" SET "views" = 1 WHERE "shop_product"."id" = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &36 {slot: A, statement: &3 {Sql: [[UPDATE "shop_product" SET "stock" = ("shop_product"."stock" - 1) WHERE ("shop_product"."id" = 1 AND "shop_product"."stock" > 0), []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''8c3b197a821949f1afb7a4ccc38f0f6e''::uuid, ''2026-12-31 19:10:43.484284+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100003' WHERE "shop_order"."id" = 3, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (3, 1798582849) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &36 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &42 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &11 {Rows: {columns: [id, stock, views, updated], first: ["1", "4", "1", "'2026-12-29 22:20:41.748435+00'"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &43 {slot: B, statement: &12 {Sql: [[UPDATE "shop_product" SET "views" = 2 WHERE "shop_product"."id" = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &44 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''e965dae68de743d6b397ed626171970b''::uuid, ''2026-12-29 22:20:49.716743+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (3, 1798744243) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &37 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &38 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &11 {Rows: {columns: [id, stock, views, updated], first: ["1", "4", "1", "'2026-12-31 19:10:29.330457+00'"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &39 {slot: B, statement: &12 {Sql: [[UPDATE "shop_product" SET "views" = 2 WHERE "shop_product"."id" = 1, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &40 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''aaf36596314c4720a1db88469e90ee3d''::uuid, ''2026-12-31 19:10:43.861784+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100004' WHERE "shop_order"."id" = 4, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (4, 1798582849) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &45 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &46 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
-        trace: &47
-        - &56 [{id: &20 {actor: A, label: 157521163, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &57 [{id: &21 {actor: A, label: 1981526990, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &58 [{id: &22 {actor: A, label: 122991467, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &59 [&70 {id: &23 {actor: A, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &111 [&60 {id: &24 {actor: A, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - &112 [&61 {id: &25 {actor: A, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
-        - [&62 {id: &26 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 6]
-        - [&63 {id: &13 {actor: B, label: 157521163, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
-        - &64 [{id: &14 {actor: B, label: 1981526990, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
-        - &65 [{id: &15 {actor: B, label: 122991467, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
-        - &66 [{id: &16 {actor: B, label: 3174931216, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 10]
-        - &67 [{id: &17 {actor: B, label: 798392757, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 11]
-        - &68 [{id: &18 {actor: B, label: 3063399423, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 12]
-        - &69 [{id: &19 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 13]
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (4, 1798744243) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &41 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &42 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
+        trace: &43
+        - &57 [&71 {id: &20 {actor: A, label: 157521163, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &58 [&72 {id: &21 {actor: A, label: 1981526990, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &115 [&59 {id: &22 {actor: A, label: 122991467, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &116 [&60 {id: &23 {actor: A, label: 3174931216, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &117 [&61 {id: &24 {actor: A, label: 798392757, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &118 [&62 {id: &25 {actor: A, label: 3063399423, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [&63 {id: &26 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 6]
+        - [&64 {id: &13 {actor: B, label: 157521163, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - &65 [{id: &14 {actor: B, label: 1981526990, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - &66 [{id: &15 {actor: B, label: 122991467, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        - &67 [{id: &16 {actor: B, label: 3174931216, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 10]
+        - &68 [{id: &17 {actor: B, label: 798392757, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 11]
+        - &69 [{id: &18 {actor: B, label: 3063399423, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 12]
+        - &70 [{id: &19 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 13]
         reached: 0
-        exchanges: &48 [&28 {slot: A, request: 'GET /view_counter?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &27 {slot: B, request: 'GET /view_counter?buyer=2', status: 200, location: null, is_dropped: false, body: []}]
+        exchanges: &44 [&28 {slot: A, request: 'GET /view_counter?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &27 {slot: B, request: 'GET /view_counter?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &29 {A: &4 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *4}
         logs: {}
         state:
-          clock: {start: 1798582849.5063396, length: 0.2242870330810547}
+          clock: {start: 1798744243.1405752, length: 0.7896206378936768}
           changes:
           - table: &5
               name: shop_order
               columns: [&6 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, {name: number, is_key: false, data_type: "", is_generated: false}, {name: token, is_key: false, data_type: "", is_generated: false}, {name: created, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_order
               is_view: false
-            row: ["3", "1", "1", ORD-100003, ea7f5e71-70d5-4d7c-8366-44f3ebb86ac9, "2026-12-29 22:20:49.616968+00"]
+            row: ["3", "1", "1", ORD-100003, "8c3b197a-8219-49f1-afb7-a4ccc38f0f6e", "2026-12-31 19:10:43.484284+00"]
             count: 1
           - table: *5
-            row: ["4", "1", "2", ORD-100004, e965dae6-8de7-43d6-b397-ed626171970b, "2026-12-29 22:20:49.716743+00"]
+            row: ["4", "1", "2", ORD-100004, aaf36596-314c-4720-a1db-88469e90ee3d, "2026-12-31 19:10:43.861784+00"]
             count: 1
           - table: &7
               name: shop_payment
               columns: [*6, {name: order_ref, is_key: false, data_type: "", is_generated: false}, {name: epoch, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_payment
               is_view: false
-            row: ["103", "3", "1798582849"]
+            row: ["103", "3", "1798744243"]
             count: 1
           - table: *7
-            row: ["104", "4", "1798582849"]
+            row: ["104", "4", "1798744243"]
             count: 1
           - &30
             table: &8
@@ -82,70 +87,70 @@ Checked:
               columns: [*6, {name: stock, is_key: false, data_type: "", is_generated: false}, {name: views, is_key: false, data_type: "", is_generated: false}, {name: updated, is_key: false, data_type: "", is_generated: false}]
               quoted: public.shop_product
               is_view: false
-            row: ["1", "3", "2", "2026-12-29 22:20:41.748435+00"]
+            row: ["1", "3", "2", "2026-12-31 19:10:29.330457+00"]
             count: 1
           - &31
             table: *8
-            row: ["1", "5", "0", "2026-12-29 22:20:41.748435+00"]
+            row: ["1", "5", "0", "2026-12-31 19:10:29.330457+00"]
             count: -1
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &32 [15702, 17044, 28520, 29246, 33131, 33795, 34039, 34169, 34473, 36129, 36163, 36581, 37291, 38479, 40011, 40097, 40857, 41381, 41611, 41681, 44917, 45911]
+          ports: &32 [13733, 13810, 20315, 25182, 34175, 35659, 36317, 36331, 37491, 37577, 37889, 38679, 38973, 40657, 40859, 41421, 41599, 42503, 42945, 44155, 44177, 45031]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &45 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &37 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *9, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &38 {slot: B, statement: *10, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &39 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''cf23c64144b34cf2b4d11b7c9a7b7462''::uuid, ''2026-12-29 22:20:49.794233+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &46 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *9, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &47 {slot: B, statement: *10, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &48 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''d194bfc8d4f64acfb9e6c0f85232e8d6''::uuid, ''2026-12-31 19:10:44.327538+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100005' WHERE "shop_order"."id" = 5, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (5, 1798582849) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &40 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &49 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *11, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &50 {slot: A, statement: *12, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &51 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''987e29a0894748debaf28622f1b80295''::uuid, ''2026-12-29 22:20:49.907688+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (5, 1798744244) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &49 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &50 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *11, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &51 {slot: A, statement: *12, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &52 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''81cbb1caa30043679efc71ad81b2fda7''::uuid, ''2026-12-31 19:10:44.690444+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100006' WHERE "shop_order"."id" = 6, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (6, 1798582849) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &52 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &53 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
-        trace: &54
-        - &74 [{id: *13, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &115 [&75 {id: *14, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &129 [&76 {id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &130 [&77 {id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &131 [&78 {id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - &132 [&79 {id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 5]
-        - [&80 {id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 6]
-        - [&81 {id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 7]
-        - &82 [{id: *21, position: 1, pauses_before: 0, is_uncontended: true}, 8]
-        - &83 [{id: *22, position: 1, pauses_before: 0, is_uncontended: true}, 9]
-        - &84 [{id: *23, position: 1, pauses_before: 0, is_uncontended: true}, 10]
-        - &85 [{id: *24, position: 1, pauses_before: 0, is_uncontended: true}, 11]
-        - &86 [{id: *25, position: 1, pauses_before: 0, is_uncontended: true}, 12]
-        - &87 [{id: *26, position: 1, pauses_before: 0, is_uncontended: true}, 13]
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (6, 1798744244) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &53 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &54 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
+        trace: &55
+        - &78 [{id: *13, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &79 [{id: *14, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &134 [&80 {id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &135 [&81 {id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &136 [&82 {id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - &137 [&83 {id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [&84 {id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 6]
+        - [&85 {id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - &86 [{id: *21, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - &87 [{id: *22, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        - &88 [{id: *23, position: 1, pauses_before: 0, is_uncontended: true}, 10]
+        - &89 [{id: *24, position: 1, pauses_before: 0, is_uncontended: true}, 11]
+        - &90 [{id: *25, position: 1, pauses_before: 0, is_uncontended: true}, 12]
+        - &91 [{id: *26, position: 1, pauses_before: 0, is_uncontended: true}, 13]
         reached: 0
-        exchanges: &55 [*27, *28]
+        exchanges: &56 [*27, *28]
         endings: *29
         logs: {}
         state:
-          clock: {start: 1798582849.742637, length: 0.19732427597045898}
+          clock: {start: 1798744243.9881907, length: 0.7997028827667236}
           changes:
           - table: *5
-            row: ["5", "1", "2", ORD-100005, cf23c641-44b3-4cf2-b4d1-1b7c9a7b7462, "2026-12-29 22:20:49.794233+00"]
+            row: ["5", "1", "2", ORD-100005, d194bfc8-d4f6-4acf-b9e6-c0f85232e8d6, "2026-12-31 19:10:44.327538+00"]
             count: 1
           - table: *5
-            row: ["6", "1", "1", ORD-100006, "987e29a0-8947-48de-baf2-8622f1b80295", "2026-12-29 22:20:49.907688+00"]
+            row: ["6", "1", "1", ORD-100006, "81cbb1ca-a300-4367-9efc-71ad81b2fda7", "2026-12-31 19:10:44.690444+00"]
             count: 1
           - table: *7
-            row: ["105", "5", "1798582849"]
+            row: ["105", "5", "1798744244"]
             count: 1
           - table: *7
-            row: ["106", "6", "1798582849"]
+            row: ["106", "6", "1798744244"]
             count: 1
           - *30
           - *31
@@ -156,128 +161,43 @@ Checked:
           ports: *32
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *33
         fault: null
         steps:
-        - *33
         - *34
         - *35
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''aee84675a2704df5a4c6183ab763026f''::uuid, ''2026-12-29 22:20:50.081959+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100007' WHERE "shop_order"."id" = 7, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (7, 1798582850) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *36
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
-        trace:
-        - [{id: *20, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *22, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *23, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *24, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *25, position: 0, pauses_before: 0, is_uncontended: true}, 5]
-        - [{id: *26, position: 0, pauses_before: 0, is_uncontended: true}, 6]
-        reached: 0
-        exchanges: [*28]
-        endings: {A: *4}
-        logs: {}
-        state:
-          clock: {start: 1798582849.9707692, length: 0.12842321395874023}
-          changes:
-          - table: *5
-            row: ["7", "1", "1", ORD-100007, aee84675-a270-4df5-a4c6-183ab763026f, "2026-12-29 22:20:50.081959+00"]
-            count: 1
-          - table: *7
-            row: ["107", "7", "1798582850"]
-            count: 1
-          - &41
-            table: *8
-            row: ["1", "4", "1", "2026-12-29 22:20:41.748435+00"]
-            count: 1
-          - *31
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *32
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''a8b1ccf50e5b4a95aca2f816b9450357''::uuid, ''2026-12-31 19:10:45.124189+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100007' WHERE "shop_order"."id" = 7, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (7, 1798744245) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *37
         - *38
         - *39
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''c82dac6847044773a98a4e80ea1b7d21''::uuid, ''2026-12-29 22:20:50.244091+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100008' WHERE "shop_order"."id" = 8, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (8, 1798582850) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *40
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}]
-        trace:
-        - [{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *15, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *16, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *17, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *18, position: 0, pauses_before: 0, is_uncontended: true}, 5]
-        - [{id: *19, position: 0, pauses_before: 0, is_uncontended: true}, 6]
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''729794ba90374161a86668a7b3794ef7''::uuid, ''2026-12-31 19:10:45.466839+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100008' WHERE "shop_order"."id" = 8, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (8, 1798744245) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *41
+        events: *42
+        trace: *43
         reached: 0
-        exchanges: [*27]
-        endings: {B: *4}
-        logs: {}
-        state:
-          clock: {start: 1798582850.1151927, length: 0.1711738109588623}
-          changes:
-          - table: *5
-            row: ["8", "1", "2", ORD-100008, c82dac68-4704-4773-a98a-4e80ea1b7d21, "2026-12-29 22:20:50.244091+00"]
-            count: 1
-          - table: *7
-            row: ["108", "8", "1798582850"]
-            count: 1
-          - *41
-          - *31
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *32
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps:
-        - *33
-        - *34
-        - *35
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''e018654cb2d2463e9d913bfe6e5680cc''::uuid, ''2026-12-29 22:20:50.374966+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100009' WHERE "shop_order"."id" = 9, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (9, 1798582850) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *36
-        - *42
-        - *43
-        - *44
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''f00f934882414cc4a701be4d483612f0''::uuid, ''2026-12-29 22:20:50.501196+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100010' WHERE "shop_order"."id" = 10, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (10, 1798582850) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *45
-        events: *46
-        trace: *47
-        reached: 0
-        exchanges: *48
+        exchanges: *44
         endings: *29
         logs: {}
         state:
-          clock: {start: 1798582850.3177116, length: 0.21391797065734863}
+          clock: {start: 1798744244.8556287, length: 0.6739392280578613}
           changes:
           - table: *5
-            row: ["10", "1", "2", ORD-100010, f00f9348-8241-4cc4-a701-be4d483612f0, "2026-12-29 22:20:50.501196+00"]
+            row: ["7", "1", "1", ORD-100007, a8b1ccf5-0e5b-4a95-aca2-f816b9450357, "2026-12-31 19:10:45.124189+00"]
             count: 1
           - table: *5
-            row: ["9", "1", "1", ORD-100009, e018654c-b2d2-463e-9d91-3bfe6e5680cc, "2026-12-29 22:20:50.374966+00"]
+            row: ["8", "1", "2", ORD-100008, "729794ba-9037-4161-a866-68a7b3794ef7", "2026-12-31 19:10:45.466839+00"]
             count: 1
           - table: *7
-            row: ["109", "9", "1798582850"]
+            row: ["107", "7", "1798744245"]
             count: 1
           - table: *7
-            row: ["110", "10", "1798582850"]
+            row: ["108", "8", "1798744245"]
             count: 1
           - *30
           - *31
@@ -291,43 +211,43 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *45
           fault: null
           steps:
-          - *37
-          - *38
-          - *39
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''030625d3cbb24f05bfa75c1ee851b47c''::uuid, ''2026-12-29 22:20:51.085271+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100013' WHERE "shop_order"."id" = 13, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (13, 1798582851) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *40
+          - *46
+          - *47
+          - *48
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''55e6c51591d14aff90358e06562d435b''::uuid, ''2026-12-31 19:10:46.537153+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100011' WHERE "shop_order"."id" = 11, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (11, 1798744246) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *49
           - *50
           - *51
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''f03b02127d8f47e48fa16c12f3edb10c''::uuid, ''2026-12-29 22:20:51.238804+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100014' WHERE "shop_order"."id" = 14, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (14, 1798582851) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *52
-          events: *53
-          trace: *54
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''382549d3d66e4488983855d9ed7d0fdf''::uuid, ''2026-12-31 19:10:46.784927+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100012' WHERE "shop_order"."id" = 12, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (12, 1798744246) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *53
+          events: *54
+          trace: *55
           reached: 0
-          exchanges: *55
+          exchanges: *56
           endings: *29
           logs: {}
           state:
-            clock: {start: 1798582850.9559834, length: 0.3316981792449951}
+            clock: {start: 1798744246.287513, length: 0.5457518100738525}
             changes:
             - table: *5
-              row: ["13", "1", "2", ORD-100013, "030625d3-cbb2-4f05-bfa7-5c1ee851b47c", "2026-12-29 22:20:51.085271+00"]
+              row: ["11", "1", "2", ORD-100011, "55e6c515-91d1-4aff-9035-8e06562d435b", "2026-12-31 19:10:46.537153+00"]
               count: 1
             - table: *5
-              row: ["14", "1", "1", ORD-100014, f03b0212-7d8f-47e4-8fa1-6c12f3edb10c, "2026-12-29 22:20:51.238804+00"]
+              row: ["12", "1", "1", ORD-100012, "382549d3-d66e-4488-9838-55d9ed7d0fdf", "2026-12-31 19:10:46.784927+00"]
               count: 1
             - table: *7
-              row: ["113", "13", "1798582851"]
+              row: ["111", "11", "1798744246"]
               count: 1
             - table: *7
-              row: ["114", "14", "1798582851"]
+              row: ["112", "12", "1798744246"]
               count: 1
             - *30
             - *31
@@ -339,91 +259,43 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *33
           fault: null
           steps:
-          - *33
           - *34
           - *35
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''62a4a9f027f84eb79445b1a3489fecf0''::uuid, ''2026-12-29 22:20:51.454353+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100015' WHERE "shop_order"."id" = 15, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (15, 1798582851) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *36
-          - *42
-          - *43
-          - *44
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''09b42338a8604dc19f1df26524b78e05''::uuid, ''2026-12-29 22:20:51.633572+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100016' WHERE "shop_order"."id" = 16, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (16, 1798582851) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *45
-          events: *46
-          trace: *47
-          reached: 0
-          exchanges: *48
-          endings: *29
-          logs: {}
-          state:
-            clock: {start: 1798582851.3100536, length: 0.3604753017425537}
-            changes:
-            - table: *5
-              row: ["15", "1", "1", ORD-100015, "62a4a9f0-27f8-4eb7-9445-b1a3489fecf0", "2026-12-29 22:20:51.454353+00"]
-              count: 1
-            - table: *5
-              row: ["16", "1", "2", ORD-100016, "09b42338-a860-4dc1-9f1d-f26524b78e05", "2026-12-29 22:20:51.633572+00"]
-              count: 1
-            - table: *7
-              row: ["115", "15", "1798582851"]
-              count: 1
-            - table: *7
-              row: ["116", "16", "1798582851"]
-              count: 1
-            - *30
-            - *31
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *32
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''edb073eabbfd474ebe4010dc7e218480''::uuid, ''2026-12-31 19:10:47.082170+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100013' WHERE "shop_order"."id" = 13, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (13, 1798744247) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *37
           - *38
           - *39
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''2c80325783b74912995c193fb9685fe6''::uuid, ''2026-12-29 22:20:51.827342+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100017' WHERE "shop_order"."id" = 17, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (17, 1798582851) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *40
-          - *49
-          - *50
-          - *51
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''badbdd06441549128d6b5db52aa86a8d''::uuid, ''2026-12-29 22:20:51.947121+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100018' WHERE "shop_order"."id" = 18, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (18, 1798582851) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *52
-          events: *53
-          trace: *54
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''b1fd8ac71c444a7985c1f1d42c8fb24d''::uuid, ''2026-12-31 19:10:47.253587+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100014' WHERE "shop_order"."id" = 14, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (14, 1798744247) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *41
+          events: *42
+          trace: *43
           reached: 0
-          exchanges: *55
+          exchanges: *44
           endings: *29
           logs: {}
           state:
-            clock: {start: 1798582851.7249713, length: 0.24014663696289062}
+            clock: {start: 1798744246.9369395, length: 0.3803427219390869}
             changes:
             - table: *5
-              row: ["17", "1", "2", ORD-100017, "2c803257-83b7-4912-995c-193fb9685fe6", "2026-12-29 22:20:51.827342+00"]
+              row: ["13", "1", "1", ORD-100013, edb073ea-bbfd-474e-be40-10dc7e218480, "2026-12-31 19:10:47.08217+00"]
               count: 1
             - table: *5
-              row: ["18", "1", "1", ORD-100018, badbdd06-4415-4912-8d6b-5db52aa86a8d, "2026-12-29 22:20:51.947121+00"]
+              row: ["14", "1", "2", ORD-100014, b1fd8ac7-1c44-4a79-85c1-f1d42c8fb24d, "2026-12-31 19:10:47.253587+00"]
               count: 1
             - table: *7
-              row: ["117", "17", "1798582851"]
+              row: ["113", "13", "1798744247"]
               count: 1
             - table: *7
-              row: ["118", "18", "1798582851"]
+              row: ["114", "14", "1798744247"]
               count: 1
             - *30
             - *31
@@ -435,229 +307,277 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *45
           fault: null
           steps:
-          - *33
+          - *46
+          - *47
+          - *48
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''4be6b38b56364645b70ad1942a8eefc6''::uuid, ''2026-12-31 19:10:47.680262+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100015' WHERE "shop_order"."id" = 15, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (15, 1798744247) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *49
+          - *50
+          - *51
+          - *52
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''024237bf18074020a93c07b4ec5705eb''::uuid, ''2026-12-31 19:10:48.054593+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100016' WHERE "shop_order"."id" = 16, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (16, 1798744248) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *53
+          events: *54
+          trace: *55
+          reached: 0
+          exchanges: *56
+          endings: *29
+          logs: {}
+          state:
+            clock: {start: 1798744247.4057057, length: 0.7318222522735596}
+            changes:
+            - table: *5
+              row: ["15", "1", "2", ORD-100015, "4be6b38b-5636-4645-b70a-d1942a8eefc6", "2026-12-31 19:10:47.680262+00"]
+              count: 1
+            - table: *5
+              row: ["16", "1", "1", ORD-100016, "024237bf-1807-4020-a93c-07b4ec5705eb", "2026-12-31 19:10:48.054593+00"]
+              count: 1
+            - table: *7
+              row: ["115", "15", "1798744247"]
+              count: 1
+            - table: *7
+              row: ["116", "16", "1798744248"]
+              count: 1
+            - *30
+            - *31
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *32
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *33
+          fault: null
+          steps:
           - *34
           - *35
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''6883089ea04c45a09557768cf298c1b7''::uuid, ''2026-12-29 22:20:52.072791+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *42
+          - *38
+          - *36
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''06d1cedba1c9492ea9cc1666a647636a''::uuid, ''2026-12-31 19:10:48.545917+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100017' WHERE "shop_order"."id" = 17, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (17, 1798744248) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *37
+          - *39
+          - *40
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''c5d49726b1424d77aff643c3b70bf594''::uuid, ''2026-12-31 19:10:48.680913+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100018' WHERE "shop_order"."id" = 18, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (18, 1798744248) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *41
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
+          trace:
+          - *57
+          - *58
+          - &73 [*59, 3]
+          - &74 [*60, 4]
+          - &75 [*61, 5]
+          - &76 [*62, 6]
+          - &77 [*63, 7]
+          - [*64, 2]
+          - *65
+          - *66
+          - *67
+          - *68
+          - *69
+          - *70
+          reached: 0
+          exchanges: *44
+          endings: *29
+          logs: {}
+          state:
+            clock: {start: 1798744248.2608395, length: 0.5059738159179688}
+            changes:
+            - table: *5
+              row: ["17", "1", "1", ORD-100017, "06d1cedb-a1c9-492e-a9cc-1666a647636a", "2026-12-31 19:10:48.545917+00"]
+              count: 1
+            - table: *5
+              row: ["18", "1", "2", ORD-100018, c5d49726-b142-4d77-aff6-43c3b70bf594, "2026-12-31 19:10:48.680913+00"]
+              count: 1
+            - table: *7
+              row: ["117", "17", "1798744248"]
+              count: 1
+            - table: *7
+              row: ["118", "18", "1798744248"]
+              count: 1
+            - *30
+            - *31
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *32
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *33
+          fault: null
+          steps:
+          - *34
+          - *35
+          - *36
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''7057bd9d37da4e069ae6a6398555226c''::uuid, ''2026-12-31 19:10:49.027150+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100019' WHERE "shop_order"."id" = 19, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (19, 1798582852) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *36
-          - *43
-          - *44
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''a6ebc30a260941f5a970c2166e2a3264''::uuid, ''2026-12-29 22:20:52.118177+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100020' WHERE "shop_order"."id" = 20, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (20, 1798582852) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *45
-          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 4}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
-          trace:
-          - *56
-          - *57
-          - *58
-          - *59
-          - &71 [*60, 5]
-          - &72 [*61, 6]
-          - &73 [*62, 7]
-          - [*63, 4]
-          - *64
-          - *65
-          - *66
-          - *67
-          - *68
-          - *69
-          reached: 0
-          exchanges: *48
-          endings: *29
-          logs: {}
-          state:
-            clock: {start: 1798582851.9753022, length: 0.17224597930908203}
-            changes:
-            - table: *5
-              row: ["19", "1", "1", ORD-100019, "6883089e-a04c-45a0-9557-768cf298c1b7", "2026-12-29 22:20:52.072791+00"]
-              count: 1
-            - table: *5
-              row: ["20", "1", "2", ORD-100020, a6ebc30a-2609-41f5-a970-c2166e2a3264, "2026-12-29 22:20:52.118177+00"]
-              count: 1
-            - table: *7
-              row: ["119", "19", "1798582852"]
-              count: 1
-            - table: *7
-              row: ["120", "20", "1798582852"]
-              count: 1
-            - *30
-            - *31
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *32
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - *33
-          - *34
-          - *35
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''97a04a42189a424cb4ec7c8fc7196729''::uuid, ''2026-12-29 22:20:52.307487+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100021' WHERE "shop_order"."id" = 21, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (21, 1798582852) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *36
-          - *42
-          - *43
-          - *44
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''b1dec093c1324dabb04a967e055ec908''::uuid, ''2026-12-29 22:20:53.548701+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100022' WHERE "shop_order"."id" = 22, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (22, 1798582853) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *45
-          events: *46
-          trace: *47
-          reached: 0
-          exchanges: *48
-          endings: *29
-          logs: {}
-          state:
-            clock: {start: 1798582852.1716015, length: 1.4095392227172852}
-            changes:
-            - table: *5
-              row: ["21", "1", "1", ORD-100021, "97a04a42-189a-424c-b4ec-7c8fc7196729", "2026-12-29 22:20:52.307487+00"]
-              count: 1
-            - table: *5
-              row: ["22", "1", "2", ORD-100022, b1dec093-c132-4dab-b04a-967e055ec908, "2026-12-29 22:20:53.548701+00"]
-              count: 1
-            - table: *7
-              row: ["121", "21", "1798582852"]
-              count: 1
-            - table: *7
-              row: ["122", "22", "1798582853"]
-              count: 1
-            - *30
-            - *31
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *32
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - *33
-          - *34
-          - *35
-          - *42
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''e20663a1b44e405ab7146f8ff92bf738''::uuid, ''2026-12-29 22:20:53.779082+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100023' WHERE "shop_order"."id" = 23, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (23, 1798582853) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *36
-          - *43
-          - *44
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''0d0319bba6a04a22a709ad6e3c3ba761''::uuid, ''2026-12-29 22:20:53.865206+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100024' WHERE "shop_order"."id" = 24, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (24, 1798582853) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *45
-          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 3}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
-          trace:
-          - *56
-          - *57
-          - *58
-          - [*70, 4]
-          - *71
-          - *72
-          - *73
-          - [*63, 3]
-          - *64
-          - *65
-          - *66
-          - *67
-          - *68
-          - *69
-          reached: 0
-          exchanges: *48
-          endings: *29
-          logs: {}
-          state:
-            clock: {start: 1798582853.6145508, length: 0.28882622718811035}
-            changes:
-            - table: *5
-              row: ["23", "1", "1", ORD-100023, e20663a1-b44e-405a-b714-6f8ff92bf738, "2026-12-29 22:20:53.779082+00"]
-              count: 1
-            - table: *5
-              row: ["24", "1", "2", ORD-100024, "0d0319bb-a6a0-4a22-a709-ad6e3c3ba761", "2026-12-29 22:20:53.865206+00"]
-              count: 1
-            - table: *7
-              row: ["123", "23", "1798582853"]
-              count: 1
-            - table: *7
-              row: ["124", "24", "1798582853"]
-              count: 1
-            - *30
-            - *31
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *32
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (19, 1798744249) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *37
-          - *49
           - *38
           - *39
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''351f5f26d7fe48078fa78a823b44f2f5''::uuid, ''2026-12-29 22:20:54.061921+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100025' WHERE "shop_order"."id" = 25, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (25, 1798582854) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *40
-          - *50
-          - *51
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''6761129df6254497bd11a73591c8e7ab''::uuid, ''2026-12-29 22:20:54.135183+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100026' WHERE "shop_order"."id" = 26, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (26, 1798582854) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *52
-          events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 1}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''33b983bc867b4d70ab847bfe7c4a5c26''::uuid, ''2026-12-31 19:10:50.441790+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100020' WHERE "shop_order"."id" = 20, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (20, 1798744250) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *41
+          events: *42
+          trace: *43
+          reached: 0
+          exchanges: *44
+          endings: *29
+          logs: {}
+          state:
+            clock: {start: 1798744248.833398, length: 1.6986064910888672}
+            changes:
+            - table: *5
+              row: ["19", "1", "1", ORD-100019, "7057bd9d-37da-4e06-9ae6-a6398555226c", "2026-12-31 19:10:49.02715+00"]
+              count: 1
+            - table: *5
+              row: ["20", "1", "2", ORD-100020, "33b983bc-867b-4d70-ab84-7bfe7c4a5c26", "2026-12-31 19:10:50.44179+00"]
+              count: 1
+            - table: *7
+              row: ["119", "19", "1798744249"]
+              count: 1
+            - table: *7
+              row: ["120", "20", "1798744250"]
+              count: 1
+            - *30
+            - *31
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *32
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *33
+          fault: null
+          steps:
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *11, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''dbb8b8f906ec4fce9cacbf5db54fcf6a''::uuid, ''2026-12-31 19:10:50.965920+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100021' WHERE "shop_order"."id" = 21, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (21, 1798744251) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *12, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''3d56a65e0673433fa653d0b045bb833b''::uuid, ''2026-12-31 19:10:51.124857+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100022' WHERE "shop_order"."id" = 22, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (22, 1798744251) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 0}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
           trace:
+          - [*71, 1]
+          - [*72, 2]
+          - *73
           - *74
-          - [*75, 2]
-          - [*76, 3]
-          - [*77, 4]
-          - [*78, 5]
-          - [*79, 6]
-          - [*80, 7]
-          - [*81, 1]
-          - *82
-          - *83
-          - *84
-          - *85
+          - *75
+          - *76
+          - *77
+          - [*64, 0]
+          - *65
+          - *66
+          - *67
+          - *68
+          - *69
+          - *70
+          reached: 0
+          exchanges: *44
+          endings: *29
+          logs: {}
+          state:
+            clock: {start: 1798744250.6536255, length: 0.5614652633666992}
+            changes:
+            - table: *5
+              row: ["21", "1", "1", ORD-100021, dbb8b8f9-06ec-4fce-9cac-bf5db54fcf6a, "2026-12-31 19:10:50.96592+00"]
+              count: 1
+            - table: *5
+              row: ["22", "1", "2", ORD-100022, "3d56a65e-0673-433f-a653-d0b045bb833b", "2026-12-31 19:10:51.124857+00"]
+              count: 1
+            - table: *7
+              row: ["121", "21", "1798744251"]
+              count: 1
+            - table: *7
+              row: ["122", "22", "1798744251"]
+              count: 1
+            - *30
+            - *31
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *32
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *45
+          fault: null
+          steps:
+          - *46
+          - *47
+          - *50
+          - *48
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''080d6f4a6cf14fbbb068199003fb8359''::uuid, ''2026-12-31 19:10:51.601560+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100023' WHERE "shop_order"."id" = 23, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (23, 1798744251) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *49
+          - *51
+          - *52
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''bedaf6c9d67d463c97b132318844de4a''::uuid, ''2026-12-31 19:10:51.752140+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100024' WHERE "shop_order"."id" = 24, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (24, 1798744251) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *53
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
+          trace:
+          - *78
+          - *79
+          - [*80, 3]
+          - [*81, 4]
+          - [*82, 5]
+          - [*83, 6]
+          - [*84, 7]
+          - [*85, 2]
           - *86
           - *87
+          - *88
+          - *89
+          - *90
+          - *91
           reached: 0
-          exchanges: *55
+          exchanges: *56
           endings: *29
           logs: {}
           state:
-            clock: {start: 1798582853.9300234, length: 0.24350547790527344}
+            clock: {start: 1798744251.3041675, length: 0.5370974540710449}
             changes:
             - table: *5
-              row: ["25", "1", "2", ORD-100025, "351f5f26-d7fe-4807-8fa7-8a823b44f2f5", "2026-12-29 22:20:54.061921+00"]
+              row: ["23", "1", "2", ORD-100023, "080d6f4a-6cf1-4fbb-b068-199003fb8359", "2026-12-31 19:10:51.60156+00"]
               count: 1
             - table: *5
-              row: ["26", "1", "1", ORD-100026, "6761129d-f625-4497-bd11-a73591c8e7ab", "2026-12-29 22:20:54.135183+00"]
+              row: ["24", "1", "1", ORD-100024, bedaf6c9-d67d-463c-97b1-32318844de4a, "2026-12-31 19:10:51.75214+00"]
               count: 1
             - table: *7
-              row: ["125", "25", "1798582854"]
+              row: ["123", "23", "1798744251"]
               count: 1
             - table: *7
-              row: ["126", "26", "1798582854"]
+              row: ["124", "24", "1798744251"]
               count: 1
             - *30
             - *31
@@ -670,61 +590,61 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &88 {order: [A, B], pauses: [*21]}
+            plan: &92 {order: [A, B], pauses: [*21], swaps_workers: false}
             fault: null
             steps:
-            - *33
             - *34
-            - &89 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &90 {slot: B, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &91 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''c8ac4705a0c3450e9064346ea9781af7''::uuid, ''2026-12-29 22:20:50.860997+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100011' WHERE "shop_order"."id" = 11, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (11, 1798582850) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &92 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &93 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''79805e0672df40a7b7d07e125c43aa0f''::uuid, ''2026-12-29 22:20:50.897364+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100012' WHERE "shop_order"."id" = 12, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (12, 1798582850) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &94 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &95 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 1}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
-            trace: &96
-            - *56
-            - [&98 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&99 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&100 {id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [&101 {id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [&102 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [&103 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 7]
-            - [&104 {id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 8]
+            - *35
+            - &93 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &94 {slot: B, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &95 {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''41527350c19f4a5095a2345015f697f7''::uuid, ''2026-12-31 19:10:46.079004+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100009' WHERE "shop_order"."id" = 9, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (9, 1798744246) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &96 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &97 {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''cdefee2c1dbd40f894c480829e700b81''::uuid, ''2026-12-31 19:10:46.173543+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100010' WHERE "shop_order"."id" = 10, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (10, 1798744246) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &98 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: &99 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: B}, {Answered: 1}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
+            trace: &100
+            - *57
+            - [&102 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&103 {id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&104 {id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&105 {id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&106 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [&107 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - [&108 {id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 8]
             - [{id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&105 {id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 9]
-            - &106 [{id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 10]
-            - &107 [{id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 11]
-            - &108 [{id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 12]
-            - &109 [&113 {id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 13]
+            - [&109 {id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - &110 [{id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 10]
+            - &111 [{id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 11]
+            - &112 [{id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 12]
+            - &113 [&119 {id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: *48
+            exchanges: *44
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798582850.6379573, length: 0.28544116020202637}
+              clock: {start: 1798744245.7167652, length: 0.5098052024841309}
               changes:
               - table: *5
-                row: ["11", "1", "2", ORD-100011, c8ac4705-a0c3-450e-9064-346ea9781af7, "2026-12-29 22:20:50.860997+00"]
+                row: ["10", "1", "1", ORD-100010, cdefee2c-1dbd-40f8-94c4-80829e700b81, "2026-12-31 19:10:46.173543+00"]
                 count: 1
               - table: *5
-                row: ["12", "1", "1", ORD-100012, "79805e06-72df-40a7-b7d0-7e125c43aa0f", "2026-12-29 22:20:50.897364+00"]
+                row: ["9", "1", "2", ORD-100009, "41527350-c19f-4a50-95a2-345015f697f7", "2026-12-31 19:10:46.079004+00"]
                 count: 1
               - table: *7
-                row: ["111", "11", "1798582850"]
+                row: ["109", "9", "1798744246"]
                 count: 1
               - table: *7
-                row: ["112", "12", "1798582850"]
+                row: ["110", "10", "1798744246"]
                 count: 1
-              - &97
+              - &101
                 table: *8
-                row: ["1", "3", "1", "2026-12-29 22:20:41.748435+00"]
+                row: ["1", "3", "1", "2026-12-31 19:10:29.330457+00"]
                 count: 1
               - *31
               calls: []
@@ -736,45 +656,45 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *88
+          - plan: *92
             fault: null
             steps:
-            - *33
             - *34
-            - *89
-            - *90
-            - *91
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''7054a8079b484c25ba8c4aeced04c09e''::uuid, ''2026-12-29 22:20:54.492872+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100027' WHERE "shop_order"."id" = 27, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (27, 1798582854) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *92
+            - *35
             - *93
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''64f2fd5764414fce80147b6a1634b881''::uuid, ''2026-12-29 22:20:54.535193+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100028' WHERE "shop_order"."id" = 28, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (28, 1798582854) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *94
-            events: *95
-            trace: *96
+            - *95
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''783258efe897432bad50308786388a54''::uuid, ''2026-12-31 19:10:52.365658+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100025' WHERE "shop_order"."id" = 25, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (25, 1798744252) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *96
+            - *97
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''82092a6d267245bfb8d3c2b20d5f5fcc''::uuid, ''2026-12-31 19:10:52.480915+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100026' WHERE "shop_order"."id" = 26, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (26, 1798744252) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *98
+            events: *99
+            trace: *100
             reached: 1
-            exchanges: *48
+            exchanges: *44
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798582854.2022698, length: 0.3586461544036865}
+              clock: {start: 1798744251.906485, length: 0.6210751533508301}
               changes:
               - table: *5
-                row: ["27", "1", "2", ORD-100027, "7054a807-9b48-4c25-ba8c-4aeced04c09e", "2026-12-29 22:20:54.492872+00"]
+                row: ["25", "1", "2", ORD-100025, "783258ef-e897-432b-ad50-308786388a54", "2026-12-31 19:10:52.365658+00"]
                 count: 1
               - table: *5
-                row: ["28", "1", "1", ORD-100028, "64f2fd57-6441-4fce-8014-7b6a1634b881", "2026-12-29 22:20:54.535193+00"]
+                row: ["26", "1", "1", ORD-100026, "82092a6d-2672-45bf-b8d3-c2b20d5f5fcc", "2026-12-31 19:10:52.480915+00"]
                 count: 1
               - table: *7
-                row: ["127", "27", "1798582854"]
+                row: ["125", "25", "1798744252"]
                 count: 1
               - table: *7
-                row: ["128", "28", "1798582854"]
+                row: ["126", "26", "1798744252"]
                 count: 1
-              - *97
+              - *101
               - *31
               calls: []
               violation: null
@@ -786,59 +706,60 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *20, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*22]}
+            plan: {order: [A, B], pauses: [*22], swaps_workers: false}
             fault: null
             steps:
-            - *33
             - *34
             - *35
-            - &110 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &114 {Rows: {columns: [id, stock, views, updated], first: ["1", "5", "1", "'2026-12-29 22:20:41.748435+00'"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *43
-            - *44
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''611a13326df2481e9b69560f9524d861''::uuid, ''2026-12-29 22:20:54.803836+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100029' WHERE "shop_order"."id" = 29, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (29, 1798582854) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *45
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''b0c7dc71ac8f4805a353e936348bce6e''::uuid, ''2026-12-29 22:20:54.837212+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100030' WHERE "shop_order"."id" = 30, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (30, 1798582854) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *36
+            - &114 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &120 {Rows: {columns: [id, stock, views, updated], first: ["1", "5", "1", "'2026-12-31 19:10:29.330457+00'"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *39
+            - *40
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''44b65b485f2c43968c7feb55b4797333''::uuid, ''2026-12-31 19:10:53.184926+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100027' WHERE "shop_order"."id" = 27, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (27, 1798744253) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *41
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''6f7dd4b1d49d4020a9cceea483f319a0''::uuid, ''2026-12-31 19:10:53.293843+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100028' WHERE "shop_order"."id" = 28, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (28, 1798744253) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *37
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 2}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
             trace:
-            - *56
             - *57
-            - [*98, 3]
-            - [*99, 4]
-            - [*100, 5]
-            - [*101, 6]
-            - [*102, 7]
-            - [*103, 8]
-            - [*104, 9]
-            - [*105, 2]
-            - *106
-            - *107
-            - *108
-            - *109
+            - *58
+            - [*102, 3]
+            - [*103, 4]
+            - [*104, 5]
+            - [*105, 6]
+            - [*106, 7]
+            - [*107, 8]
+            - [*108, 9]
+            - [*109, 2]
+            - *110
+            - *111
+            - *112
+            - *113
             reached: 1
-            exchanges: *48
+            exchanges: *44
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798582854.581491, length: 0.2860853672027588}
+              clock: {start: 1798744252.6540432, length: 0.7088027000427246}
               changes:
               - table: *5
-                row: ["29", "1", "2", ORD-100029, "611a1332-6df2-481e-9b69-560f9524d861", "2026-12-29 22:20:54.803836+00"]
+                row: ["27", "1", "2", ORD-100027, "44b65b48-5f2c-4396-8c7f-eb55b4797333", "2026-12-31 19:10:53.184926+00"]
                 count: 1
               - table: *5
-                row: ["30", "1", "1", ORD-100030, b0c7dc71-ac8f-4805-a353-e936348bce6e, "2026-12-29 22:20:54.837212+00"]
+                row: ["28", "1", "1", ORD-100028, "6f7dd4b1-d49d-4020-a9cc-eea483f319a0", "2026-12-31 19:10:53.293843+00"]
                 count: 1
               - table: *7
-                row: ["129", "29", "1798582854"]
+                row: ["127", "27", "1798744253"]
                 count: 1
               - table: *7
-                row: ["130", "30", "1798582854"]
+                row: ["128", "28", "1798744253"]
                 count: 1
               - *30
               - *31
@@ -856,57 +777,57 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*26]}
+            plan: {order: [A, B], pauses: [*26], swaps_workers: false}
             fault: null
             steps:
-            - *33
             - *34
             - *35
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''0aa70b7d7c1c4004b469496657e556ee''::uuid, ''2026-12-29 22:20:54.972945+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100031' WHERE "shop_order"."id" = 31, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (31, 1798582854) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *36
-            - *110
-            - *43
-            - *44
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''6d0f1d789bbc49aea31e01e58bbaf80d''::uuid, ''2026-12-29 22:20:55.137565+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100032' WHERE "shop_order"."id" = 32, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (32, 1798582855) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *45
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''e3277e55c70a4245b80126baa811215e''::uuid, ''2026-12-31 19:10:53.755791+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100029' WHERE "shop_order"."id" = 29, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (29, 1798744253) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *37
+            - *114
+            - *39
+            - *40
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''0535680c249b4c89b6abec5d3822f263''::uuid, ''2026-12-31 19:10:54.082099+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100030' WHERE "shop_order"."id" = 30, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (30, 1798744254) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *41
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Paused: 6}, {Answered: 7}, {Waited: 8}, {Answered: 6}, {Answered: 8}, {Ended: A}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
             trace:
-            - *56
             - *57
             - *58
-            - *59
-            - *111
-            - *112
-            - [*98, 7]
-            - [*99, 8]
-            - [*113, 6]
+            - *115
+            - *116
+            - *117
+            - *118
+            - [*102, 7]
+            - [*103, 8]
+            - [*119, 6]
             - [{id: *15, position: 1, pauses_before: 1, is_uncontended: true}, 9]
             - [{id: *16, position: 1, pauses_before: 1, is_uncontended: true}, 10]
             - [{id: *17, position: 1, pauses_before: 1, is_uncontended: true}, 11]
             - [{id: *18, position: 1, pauses_before: 1, is_uncontended: true}, 12]
             - [{id: *19, position: 1, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: *48
+            exchanges: *44
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798582854.8986588, length: 0.27028942108154297}
+              clock: {start: 1798744253.4763832, length: 0.6778426170349121}
               changes:
               - table: *5
-                row: ["31", "1", "1", ORD-100031, "0aa70b7d-7c1c-4004-b469-496657e556ee", "2026-12-29 22:20:54.972945+00"]
+                row: ["29", "1", "1", ORD-100029, e3277e55-c70a-4245-b801-26baa811215e, "2026-12-31 19:10:53.755791+00"]
                 count: 1
               - table: *5
-                row: ["32", "1", "2", ORD-100032, "6d0f1d78-9bbc-49ae-a31e-01e58bbaf80d", "2026-12-29 22:20:55.137565+00"]
+                row: ["30", "1", "2", ORD-100030, "0535680c-249b-4c89-b6ab-ec5d3822f263", "2026-12-31 19:10:54.082099+00"]
                 count: 1
               - table: *7
-                row: ["131", "31", "1798582854"]
+                row: ["129", "29", "1798744253"]
                 count: 1
               - table: *7
-                row: ["132", "32", "1798582855"]
+                row: ["130", "30", "1798744254"]
                 count: 1
               - *30
               - *31
@@ -924,59 +845,59 @@ Checked:
           count: 4
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*14]}
+            plan: {order: [B, A], pauses: [*14], swaps_workers: false}
             fault: null
             steps:
-            - *37
-            - *38
+            - *46
+            - *47
             - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *3, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''342c5f85cf264aa990a530dd60e7c010''::uuid, ''2026-12-29 22:20:55.395767+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100033' WHERE "shop_order"."id" = 33, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (33, 1798582855) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''7daf7c6f8d0d46bd96239f81d8b1944f''::uuid, ''2026-12-31 19:10:57.340541+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100037' WHERE "shop_order"."id" = 37, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (37, 1798744257) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *3, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''52a1f30fd9e04b5aa652b25f01025536''::uuid, ''2026-12-29 22:20:55.479113+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100034' WHERE "shop_order"."id" = 34, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (34, 1798582855) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''dc5cc6295ee24bcdad6129a79f8513f0''::uuid, ''2026-12-31 19:10:57.410451+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100038' WHERE "shop_order"."id" = 38, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (38, 1798744257) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Ended: A}, {Answered: 1}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
             trace:
-            - *74
-            - [&116 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&117 {id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&118 {id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [&119 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [&120 {id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [&121 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 7]
-            - [&122 {id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 8]
+            - *78
+            - [&121 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&122 {id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&123 {id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&124 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&125 {id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [&126 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - [&127 {id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 8]
             - [{id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&123 {id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 9]
-            - &124 [{id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 10]
-            - &125 [{id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 11]
-            - &126 [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 12]
-            - &127 [&133 {id: *19, position: 0, pauses_before: 1, is_uncontended: true}, 13]
+            - [&128 {id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - &129 [{id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 10]
+            - &130 [{id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 11]
+            - &131 [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 12]
+            - &132 [&138 {id: *19, position: 0, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: *55
+            exchanges: *56
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798582855.1910918, length: 0.3276510238647461}
+              clock: {start: 1798744256.9855669, length: 0.46225595474243164}
               changes:
               - table: *5
-                row: ["33", "1", "1", ORD-100033, "342c5f85-cf26-4aa9-90a5-30dd60e7c010", "2026-12-29 22:20:55.395767+00"]
+                row: ["37", "1", "1", ORD-100037, "7daf7c6f-8d0d-46bd-9623-9f81d8b1944f", "2026-12-31 19:10:57.340541+00"]
                 count: 1
               - table: *5
-                row: ["34", "1", "2", ORD-100034, "52a1f30f-d9e0-4b5a-a652-b25f01025536", "2026-12-29 22:20:55.479113+00"]
+                row: ["38", "1", "2", ORD-100038, dc5cc629-5ee2-4bcd-ad61-29a79f8513f0, "2026-12-31 19:10:57.410451+00"]
                 count: 1
               - table: *7
-                row: ["133", "33", "1798582855"]
+                row: ["137", "37", "1798744257"]
                 count: 1
               - table: *7
-                row: ["134", "34", "1798582855"]
+                row: ["138", "38", "1798744257"]
                 count: 1
-              - *97
+              - *101
               - *31
               calls: []
               violation: null
@@ -985,64 +906,64 @@ Checked:
               ports: *32
               delay_queues: []
               has_unread_keys: false
-          number: 4
+          number: 7
           replays: []
           controls: []
           has_late_job: false
           count: 1
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*15]}
+            plan: {order: [B, A], pauses: [*15], swaps_workers: false}
             fault: null
             steps:
-            - *37
-            - *38
-            - *39
-            - &128 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *114, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *50
+            - *46
+            - *47
+            - *48
+            - &133 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *120, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *51
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''d560d98307f7422785e7765e821fe204''::uuid, ''2026-12-29 22:20:55.816989+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100035' WHERE "shop_order"."id" = 35, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (35, 1798582855) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *52
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''b347af80627f4ff394d9caa0949db404''::uuid, ''2026-12-29 22:20:55.853953+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100036' WHERE "shop_order"."id" = 36, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (36, 1798582855) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *40
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''ad49005da1cd4297a43a06739b3be4e6''::uuid, ''2026-12-31 19:10:57.981963+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100039' WHERE "shop_order"."id" = 39, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (39, 1798744258) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *53
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''596f4c3b7b0e4cd69d83bb19a4b589eb''::uuid, ''2026-12-31 19:10:58.049332+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100040' WHERE "shop_order"."id" = 40, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (40, 1798744258) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *49
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}, {Answered: 2}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: B}]
             trace:
-            - *74
-            - *115
-            - [*116, 3]
-            - [*117, 4]
-            - [*118, 5]
-            - [*119, 6]
-            - [*120, 7]
-            - [*121, 8]
-            - [*122, 9]
-            - [*123, 2]
-            - *124
-            - *125
-            - *126
-            - *127
+            - *78
+            - *79
+            - [*121, 3]
+            - [*122, 4]
+            - [*123, 5]
+            - [*124, 6]
+            - [*125, 7]
+            - [*126, 8]
+            - [*127, 9]
+            - [*128, 2]
+            - *129
+            - *130
+            - *131
+            - *132
             reached: 1
-            exchanges: *55
+            exchanges: *56
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798582855.5476484, length: 0.3342456817626953}
+              clock: {start: 1798744257.5189304, length: 0.5919580459594727}
               changes:
               - table: *5
-                row: ["35", "1", "1", ORD-100035, d560d983-07f7-4227-85e7-765e821fe204, "2026-12-29 22:20:55.816989+00"]
+                row: ["39", "1", "1", ORD-100039, ad49005d-a1cd-4297-a43a-06739b3be4e6, "2026-12-31 19:10:57.981963+00"]
                 count: 1
               - table: *5
-                row: ["36", "1", "2", ORD-100036, b347af80-627f-4ff3-94d9-caa0949db404, "2026-12-29 22:20:55.853953+00"]
+                row: ["40", "1", "2", ORD-100040, "596f4c3b-7b0e-4cd6-9d83-bb19a4b589eb", "2026-12-31 19:10:58.049332+00"]
                 count: 1
               - table: *7
-                row: ["135", "35", "1798582855"]
+                row: ["139", "39", "1798744258"]
                 count: 1
               - table: *7
-                row: ["136", "36", "1798582855"]
+                row: ["140", "40", "1798744258"]
                 count: 1
               - *30
               - *31
@@ -1053,64 +974,64 @@ Checked:
               ports: *32
               delay_queues: []
               has_unread_keys: false
-          number: 5
+          number: 8
           replays: []
           controls: []
           has_late_job: false
           count: 1
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*19]}
+            plan: {order: [B, A], pauses: [*19], swaps_workers: false}
             fault: null
             steps:
-            - *37
-            - *38
-            - *39
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''276158e797ce4994b7f34e8aef2dd221''::uuid, ''2026-12-29 22:20:56.009416+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100037' WHERE "shop_order"."id" = 37, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (37, 1798582856) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *40
-            - *128
-            - *50
+            - *46
+            - *47
+            - *48
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 2, NULL, ''25f87c7a66064ddb9c16753b85508a0d''::uuid, ''2026-12-31 19:10:58.549949+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100041' WHERE "shop_order"."id" = 41, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (41, 1798744258) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *49
+            - *133
             - *51
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''5bcab71d3a454436b672b178b2492551''::uuid, ''2026-12-29 22:20:56.172622+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100038' WHERE "shop_order"."id" = 38, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (38, 1798582856) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *52
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_order" ("product_id", "buyer", "number", "token", "created") VALUES (1, 1, NULL, ''ff6feec6793143e5b86acca1d2ce47a1''::uuid, ''2026-12-31 19:10:58.851578+00:00''::timestamptz) RETURNING "shop_order"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE "shop_order" SET "number" = 'ORD-100042' WHERE "shop_order"."id" = 42, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO "shop_payment" ("order_ref", "epoch") VALUES (42, 1798744258) RETURNING "shop_payment"."id"', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *53
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Paused: 6}, {Answered: 7}, {Waited: 8}, {Answered: 6}, {Answered: 8}, {Ended: B}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Answered: 12}, {Answered: 13}, {Ended: A}]
             trace:
-            - *74
-            - *115
-            - *129
-            - *130
-            - *131
-            - *132
-            - [*116, 7]
-            - [*117, 8]
-            - [*133, 6]
+            - *78
+            - *79
+            - *134
+            - *135
+            - *136
+            - *137
+            - [*121, 7]
+            - [*122, 8]
+            - [*138, 6]
             - [{id: *22, position: 1, pauses_before: 1, is_uncontended: true}, 9]
             - [{id: *23, position: 1, pauses_before: 1, is_uncontended: true}, 10]
             - [{id: *24, position: 1, pauses_before: 1, is_uncontended: true}, 11]
             - [{id: *25, position: 1, pauses_before: 1, is_uncontended: true}, 12]
             - [{id: *26, position: 1, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: *55
+            exchanges: *56
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798582855.9074712, length: 0.295135498046875}
+              clock: {start: 1798744258.3058836, length: 0.6348457336425781}
               changes:
               - table: *5
-                row: ["37", "1", "2", ORD-100037, "276158e7-97ce-4994-b7f3-4e8aef2dd221", "2026-12-29 22:20:56.009416+00"]
+                row: ["41", "1", "2", ORD-100041, "25f87c7a-6606-4ddb-9c16-753b85508a0d", "2026-12-31 19:10:58.549949+00"]
                 count: 1
               - table: *5
-                row: ["38", "1", "1", ORD-100038, "5bcab71d-3a45-4436-b672-b178b2492551", "2026-12-29 22:20:56.172622+00"]
+                row: ["42", "1", "1", ORD-100042, ff6feec6-7931-43e5-b86a-cca1d2ce47a1, "2026-12-31 19:10:58.851578+00"]
                 count: 1
               - table: *7
-                row: ["137", "37", "1798582856"]
+                row: ["141", "41", "1798744258"]
                 count: 1
               - table: *7
-                row: ["138", "38", "1798582856"]
+                row: ["142", "42", "1798744258"]
                 count: 1
               - *30
               - *31
@@ -1121,7 +1042,7 @@ Checked:
               ports: *32
               delay_queues: []
               has_unread_keys: false
-          number: 6
+          number: 9
           replays: []
           controls: []
           has_late_job: false
@@ -1132,8 +1053,9 @@ Checked:
       - window_end: UPDATE shop_product SET views = 1 WHERE id = 1
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 157521163, occurrence: 0}, [&135 {file: dj.py, line: 276, function: view_counter, is_package: false}, &134 {file: dj.py, line: 389, function: purchase, is_package: false}]], [{actor: A, label: 1981526990, occurrence: 0}, [&136 {file: dj.py, line: 277, function: view_counter, is_package: false}, *134]]]
-          naming_table: [[157521163, *135], [1981526990, *136]]
+          traces: [[*20, [&140 {file: dj.py, line: 276, function: view_counter, is_package: false}, &139 {file: dj.py, line: 389, function: purchase, is_package: false}]], [*21, [&141 {file: dj.py, line: 277, function: view_counter, is_package: false}, *139]]]
+          naming_table: [[157521163, *140], [1981526990, *141]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

@@ -1,57 +1,62 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [counters, events, jobs, lines, meta, orders, plans, seats, tags, users]
     indirect: [bump, one_seat]
     routines: [bump, one_seat]
     committing: [bump]
     compound: []
+    notifying: []
     triggered: [seats]
     deferred: {}
+    unique: {counters: ["1:id"], events: ["1:id"], jobs: ["1:id"], lines: ["1:id"], meta: ["1:name"], orders: ["1:id"], plans: ["1:id"], tags: ["1:name"], users: ["1:id"]}
     cascading: []
     neighbours: {}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [1, 1], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [2, 2], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &12 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &18
-        - &12 {slot: A, statement: &1 {Sql: [[SELECT 1 FROM tags WHERE name = 'new', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: ["?column?"], first: [], count: 0}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &13 {slot: A, statement: &4 {Sql: [[INSERT INTO tags VALUES ('new'), []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &13
+        - &25 {slot: A, statement: &1 {Sql: [[SELECT 1 FROM tags WHERE name = 'new', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: ["?column?"], first: [], count: 0}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &34 {slot: A, statement: &4 {Sql: [[INSERT INTO tags VALUES ('new'), []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &6 {Rows: {columns: ["?column?"], first: ["1"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &19 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
-        trace: &20 [&25 [&36 {id: &8 {actor: A, label: 1598007887, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &14 {actor: A, label: 2526893565, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &7 {actor: B, label: 1598007887, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        events: &14 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
+        trace: &15 [&26 [&29 {id: &8 {actor: A, label: 1598007887, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &24 {actor: A, label: 2526893565, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &7 {actor: B, label: 1598007887, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
         exchanges: []
         endings: &9 {A: &2 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *2}
         logs: {}
         state:
-          clock: {start: 1798582582.6245947, length: 14.291141033172607}
+          clock: {start: 1798744430.7268422, length: 5.747504472732544}
           changes: &10 [{table: {name: tags, columns: [{name: name, is_key: true, data_type: "", is_generated: false}], quoted: public.tags, is_view: false}, row: [new], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &11 [13613, 21759, 23769, 25009, 33011, 34111, 37843, 37997, 39865, 40267, 40947, 41355, 41963, 41989, 44347, 45217, 45573, 45917, 46101, 46115, 46255, 46801]
+          ports: &11 [16229, 21998, 23733, 29384, 33189, 34625, 35271, 35889, 36955, 37511, 37597, 39377, 39555, 39751, 40507, 42573, 42859, 43071, 43083, 43569, 44789, 46701]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &15 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &16 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &16 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &17 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *6, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
-        trace: [[{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &17 {actor: B, label: 2526893565, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *8, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        trace: [&41 [{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &18 {actor: B, label: 2526893565, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *8, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
         exchanges: []
         endings: *9
         logs: {}
         state:
-          clock: {start: 1798582596.945776, length: 10.472358703613281}
+          clock: {start: 1798744436.5058975, length: 4.947249174118042}
           changes: *10
           calls: []
           violation: null
@@ -60,59 +65,17 @@ Checked:
           ports: *11
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *12
         fault: null
-        steps: &31
-        - *12
-        - *13
-        events: &32 [{Answered: 0}, {Answered: 1}, {Ended: A}]
-        trace: &33 [[{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: &34 {A: *2}
-        logs: {}
-        state:
-          clock: {start: 1798582607.518503, length: 4.416933536529541}
-          changes: *10
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *11
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &21
-        - *15
-        - *16
-        events: &22 [{Answered: 0}, {Answered: 1}, {Ended: B}]
-        trace: &23 [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *17, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: &24 {B: *2}
-        logs: {}
-        state:
-          clock: {start: 1798582611.9633622, length: 3.048943519592285}
-          changes: *10
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *11
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *18
-        events: *19
-        trace: *20
+        steps: *13
+        events: *14
+        trace: *15
         reached: 0
         exchanges: []
         endings: *9
         logs: {}
         state:
-          clock: {start: 1798582615.0242877, length: 3.062161684036255}
+          clock: {start: 1798744425.7453618, length: 4.926388263702393}
           changes: *10
           calls: []
           violation: null
@@ -124,17 +87,19 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B], pauses: []}
+          plan: &19 {order: [B], pauses: [], swaps_workers: false}
           fault: null
-          steps: *21
-          events: *22
-          trace: *23
+          steps: &20
+          - *16
+          - *17
+          events: &21 [{Answered: 0}, {Answered: 1}, {Ended: B}]
+          trace: &22 [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *18, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
           reached: 0
           exchanges: []
-          endings: *24
+          endings: &23 {B: *2}
           logs: {}
           state:
-            clock: {start: 1798582622.5375588, length: 1.6764037609100342}
+            clock: {start: 1798744447.7598534, length: 3.1161763668060303}
             changes: *10
             calls: []
             violation: null
@@ -144,37 +109,17 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *19
           fault: null
-          steps: *18
-          events: *19
-          trace: *20
+          steps: *20
+          events: *21
+          trace: *22
           reached: 0
           exchanges: []
-          endings: *9
+          endings: *23
           logs: {}
           state:
-            clock: {start: 1798582624.2576947, length: 2.565096139907837}
-            changes: *10
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *11
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps: *21
-          events: *22
-          trace: *23
-          reached: 0
-          exchanges: []
-          endings: *24
-          logs: {}
-          state:
-            clock: {start: 1798582626.867117, length: 1.2760276794433594}
+            clock: {start: 1798744450.9216669, length: 2.546689987182617}
             changes: *10
             calls: []
             violation: null
@@ -185,19 +130,19 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &26 {order: [A, B], pauses: [*14]}
+            plan: &27 {order: [A, B], pauses: [*24], swaps_workers: false}
             fault: null
-            steps: &27
-            - *12
-            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &35 {Error: {message: duplicate key value violates unique constraint "tags_pkey", conflict: Constraint}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            steps:
+            - *25
+            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &28 {Error: {message: duplicate key value violates unique constraint "tags_pkey", conflict: Constraint}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &43 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &28 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
-            trace: &29 [*25, [&37 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
+            trace: [*26, &44 [&30 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 2], &31 [{id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 3], [&32 {id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
             reached: 1
             exchanges: []
-            endings: &30
-              A: &38
+            endings: &33
+              A: &42
                 has_succeeded: false
                 exit: {Code: 1}
                 stdout: ""
@@ -205,7 +150,7 @@ Checked:
               B: *2
             logs: {}
             state:
-              clock: {start: 1798582619.8226783, length: 2.7012503147125244}
+              clock: {start: 1798744443.8840759, length: 3.839555025100708}
               changes: *10
               calls: []
               violation: null
@@ -216,36 +161,21 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *26
+          - plan: *27
             fault: null
-            steps: *27
-            events: *28
-            trace: *29
+            steps:
+            - *16
+            - &40 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &46 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *28, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *17
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace: [[*29, 1], [*30, 0], *31, [*32, 2]]
             reached: 1
             exchanges: []
-            endings: *30
+            endings: *33
             logs: {}
             state:
-              clock: {start: 1798582628.1487918, length: 1.3851001262664795}
-              changes: *10
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *11
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *26
-            fault: null
-            steps: *27
-            events: *28
-            trace: *29
-            reached: 1
-            exchanges: []
-            endings: *30
-            logs: {}
-            state:
-              clock: {start: 1798582629.5477233, length: 1.845660924911499}
+              clock: {start: 1798744453.512771, length: 4.95148229598999}
               changes: *10
               calls: []
               violation: null
@@ -257,18 +187,41 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *8, unaffected: []}]}
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: &35 {order: [A], pauses: [], swaps_workers: false}
           fault: null
-          steps: *31
-          events: *32
-          trace: *33
+          steps: &36
+          - *25
+          - *34
+          events: &37 [{Answered: 0}, {Answered: 1}, {Ended: A}]
+          trace: &38 [[{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *24, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
           reached: 0
           exchanges: []
-          endings: *34
+          endings: &39 {A: *2}
           logs: {}
           state:
-            clock: {start: 1798582633.6995993, length: 1.047753095626831}
+            clock: {start: 1798744462.0853412, length: 2.5986433029174805}
+            changes: *10
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *11
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *35
+          fault: null
+          steps: *36
+          events: *37
+          trace: *38
+          reached: 0
+          exchanges: []
+          endings: *39
+          logs: {}
+          state:
+            clock: {start: 1798744464.7137187, length: 2.2313554286956787}
             changes: *10
             calls: []
             violation: null
@@ -279,23 +232,23 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*14, *17]}
+            plan: {order: [B, A], pauses: [*18], swaps_workers: false}
             fault: null
             steps:
-            - *15
-            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *16
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *28, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *40
             - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *35, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Paused: 3}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Ended: B}]
-            trace: [[*36, 1], [*37, 0], [{id: *14, position: 0, pauses_before: 2, is_uncontended: false}, 2], [{id: *17, position: 1, pauses_before: 2, is_uncontended: true}, 3]]
-            reached: 2
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 1}, {Ended: B}]
+            trace: [*41, &47 [{id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            reached: 1
             exchanges: []
-            endings:
+            endings: &45
               A: *2
-              B: *38
+              B: *42
             logs: {}
             state:
-              clock: {start: 1798582631.442172, length: 2.2450551986694336}
+              clock: {start: 1798744458.516237, length: 3.5519206523895264}
               changes: *10
               calls: []
               violation: null
@@ -309,14 +262,75 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*24, *18], swaps_workers: false}
+            fault: null
+            steps:
+            - *25
+            - *34
+            - *43
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *28, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Ended: A}, {Answered: 3}, {Ended: B}]
+            trace: [*26, *44, [{id: *24, position: 0, pauses_before: 2, is_uncontended: false}, 1], [{id: *18, position: 1, pauses_before: 2, is_uncontended: true}, 3]]
+            reached: 2
+            exchanges: []
+            endings: *45
+            logs: {}
+            state:
+              clock: {start: 1798744466.9801216, length: 3.7556569576263428}
+              changes: *10
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *11
+              delay_queues: []
+              has_unread_keys: false
+          number: 3
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*18, *24], swaps_workers: false}
+            fault: null
+            steps:
+            - *16
+            - *17
+            - *40
+            - *46
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Ended: B}, {Answered: 3}, {Ended: A}]
+            trace: [*41, *47, [{id: *18, position: 0, pauses_before: 2, is_uncontended: false}, 1], [{id: *24, position: 1, pauses_before: 2, is_uncontended: true}, 3]]
+            reached: 2
+            exchanges: []
+            endings: *33
+            logs: {}
+            state:
+              clock: {start: 1798744470.7615643, length: 3.222989082336426}
+              changes: *10
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *11
+              delay_queues: []
+              has_unread_keys: false
+          number: 4
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
     follow_ups:
     - - error
       - 1
       - window_end: INSERT INTO tags VALUES ('new')
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 1598007887, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &40 {file: kinds.py, line: 96, function: duplicate_key, is_package: false}, &39 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 2526893565, occurrence: 0}, [&41 {file: kinds.py, line: 97, function: duplicate_key, is_package: false}, *39]]]
-          naming_table: [[1598007887, *40], [2526893565, *41]]
+          traces: [[*8, [{file: kinds.py, line: 41, function: one, is_package: false}, &49 {file: kinds.py, line: 96, function: duplicate_key, is_package: false}, &48 {file: kinds.py, line: 252, function: null, is_package: false}]], [*24, [&50 {file: kinds.py, line: 97, function: duplicate_key, is_package: false}, *48]]]
+          naming_table: [[1598007887, *49], [2526893565, *50]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

@@ -1,70 +1,75 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [counters, events, jobs, lines, meta, orders, plans, seats, tags, users]
     indirect: [bump, one_seat]
     routines: [bump, one_seat]
     committing: [bump]
     compound: []
+    notifying: []
     triggered: [seats]
     deferred: {}
+    unique: {counters: ["1:id"], events: ["1:id"], jobs: ["1:id"], lines: ["1:id"], meta: ["1:name"], orders: ["1:id"], plans: ["1:id"], tags: ["1:name"], users: ["1:id"]}
     cascading: []
     neighbours: {}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &12 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: &1 {Sql: [['SELECT greatest(ends, now()) + interval ''30 days'' FROM plans WHERE id = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:00.736875+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489880736875"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:00.736875+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081880736875"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &12 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &13 [[&16 {id: &7 {actor: A, label: 3830615899, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&17 {id: &8 {actor: A, label: 1046957690, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&18 {id: &5 {actor: B, label: 3830615899, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], &19 [{id: &6 {actor: B, label: 1046957690, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        - {slot: A, statement: &1 {Sql: [['SELECT greatest(ends, now()) + interval ''30 days'' FROM plans WHERE id = 1', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:00.432279+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:00.432279+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:00.432279+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:00.432279+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &13 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
+        trace: &14 [[&18 {id: &7 {actor: A, label: 3830615899, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&19 {id: &8 {actor: A, label: 1046957690, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&20 {id: &5 {actor: B, label: 3830615899, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], &21 [{id: &6 {actor: B, label: 1046957690, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: []
         endings: &9 {A: &3 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *3}
         logs: {}
         state:
-          clock: {start: 1798582680.0236876, length: 2.5776195526123047}
+          clock: {start: 1798744318.370225, length: 5.034193992614746}
           changes:
           - &10
             table: &4 {name: plans, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: ends, is_key: false, data_type: "", is_generated: false}, {name: data, is_key: false, data_type: "", is_generated: false}], quoted: public.plans, is_view: false}
-            row: ["1", "2026-12-29 22:17:56.549807+00", "{\"credits\": 0}"]
+            row: ["1", "2026-12-31 19:11:51.338318+00", "{\"credits\": 0}"]
             count: -1
           - table: *4
-            row: ["1", "2027-02-27 22:18:00.736875+00", "{\"credits\": 0}"]
+            row: ["1", "2027-03-01 19:12:00.432279+00", "{\"credits\": 0}"]
             count: 1
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &11 [18843, 22190, 22584, 24848, 33297, 33833, 34039, 38859, 40453, 41213, 41527, 41625, 41759, 41781, 42301, 43175, 44483, 44771, 45873, 46247, 46449, 46777]
+          ports: &11 [15974, 16484, 16942, 19865, 32975, 33317, 35105, 35463, 35681, 37335, 37679, 38623, 39195, 39319, 40487, 41309, 42851, 42873, 43053, 43201, 43559, 45323]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &15 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:03.80804+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489883808040"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:03.80804+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081883808040"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &14 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &15 [[{id: *5, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: *8, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:05.242462+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:05.242462+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:05.242462+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:05.242462+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &16 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
+        trace: &17 [[&24 {id: *5, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&25 {id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&26 {id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 2], &27 [{id: *8, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: []
         endings: *9
         logs: {}
         state:
-          clock: {start: 1798582682.6235716, length: 2.784592628479004}
+          clock: {start: 1798744323.4553475, length: 5.348435878753662}
           changes:
           - *10
           - table: *4
-            row: ["1", "2027-02-27 22:18:03.80804+00", "{\"credits\": 0}"]
+            row: ["1", "2027-03-01 19:12:05.242462+00", "{\"credits\": 0}"]
             count: 1
           calls: []
           violation: null
@@ -73,75 +78,25 @@ Checked:
           ports: *11
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *12
         fault: null
         steps:
-        - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:06.700969+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489886700969"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: [{Answered: 0}, {Answered: 1}, {Ended: A}]
-        trace: [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: {A: *3}
-        logs: {}
-        state:
-          clock: {start: 1798582685.4345243, length: 1.4445676803588867}
-          changes:
-          - *10
-          - table: *4
-            row: ["1", "2027-01-28 22:18:06.700969+00", "{\"credits\": 0}"]
-            count: 1
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *11
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:07.796356+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489887796356"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: [{Answered: 0}, {Answered: 1}, {Ended: B}]
-        trace: [[{id: *5, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *6, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: {B: *3}
-        logs: {}
-        state:
-          clock: {start: 1798582686.8864186, length: 1.136979579925537}
-          changes:
-          - *10
-          - table: *4
-            row: ["1", "2027-01-28 22:18:07.796356+00", "{\"credits\": 0}"]
-            count: 1
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *11
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps:
-        - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:08.878511+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489888878511"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:08.878511+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081888878511"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: *12
-        trace: *13
+        - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:11:54.784836+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:11:54.784836+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:11:54.784836+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:11:54.784836+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: *13
+        trace: *14
         reached: 0
         exchanges: []
         endings: *9
         logs: {}
         state:
-          clock: {start: 1798582688.038695, length: 2.2151172161102295}
+          clock: {start: 1798744312.2087142, length: 6.120975017547607}
           changes:
           - *10
           - table: *4
-            row: ["1", "2027-02-27 22:18:08.878511+00", "{\"credits\": 0}"]
+            row: ["1", "2027-03-01 19:11:54.784836+00", "{\"credits\": 0}"]
             count: 1
           calls: []
           violation: null
@@ -153,25 +108,25 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *15
           fault: null
           steps:
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:13.382512+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489893382512"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:13.382512+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081893382512"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *14
-          trace: *15
+          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:19.470232+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:19.470232+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:19.470232+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:19.470232+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *16
+          trace: *17
           reached: 0
           exchanges: []
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798582692.735373, length: 1.6999375820159912}
+            clock: {start: 1798744336.78175, length: 6.350355863571167}
             changes:
             - *10
             - table: *4
-              row: ["1", "2027-02-27 22:18:13.382512+00", "{\"credits\": 0}"]
+              row: ["1", "2027-03-01 19:12:19.470232+00", "{\"credits\": 0}"]
               count: 1
             calls: []
             violation: null
@@ -181,25 +136,25 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *12
           fault: null
           steps:
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:15.231202+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489895231202"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:15.231202+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081895231202"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *12
-          trace: *13
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:26.08216+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:26.08216+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:26.08216+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:26.08216+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *13
+          trace: *14
           reached: 0
           exchanges: []
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798582694.4506521, length: 1.816704273223877}
+            clock: {start: 1798744343.2569509, length: 6.697592735290527}
             changes:
             - *10
             - table: *4
-              row: ["1", "2027-02-27 22:18:15.231202+00", "{\"credits\": 0}"]
+              row: ["1", "2027-03-01 19:12:26.08216+00", "{\"credits\": 0}"]
               count: 1
             calls: []
             violation: null
@@ -209,25 +164,25 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *15
           fault: null
           steps:
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:17.09083+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489897090830"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:17.09083+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081897090830"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *14
-          trace: *15
+          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:32.804543+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:32.804543+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:32.804543+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:32.804543+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *16
+          trace: *17
           reached: 0
           exchanges: []
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798582696.2762635, length: 2.11910080909729}
+            clock: {start: 1798744350.012275, length: 6.878966331481934}
             changes:
             - *10
             - table: *4
-              row: ["1", "2027-02-27 22:18:17.09083+00", "{\"credits\": 0}"]
+              row: ["1", "2027-03-01 19:12:32.804543+00", "{\"credits\": 0}"]
               count: 1
             calls: []
             violation: null
@@ -237,25 +192,25 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *12
           fault: null
           steps:
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:19.097533+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489899097533"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:19.097533+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081899097533"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *12
-          trace: *13
+          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:39.775364+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:39.775364+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:39.775364+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:39.775364+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: &22 [{Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 0}, {Answered: 3}, {Ended: B}]
+          trace: &23 [&28 [*18, 1], [*19, 2], [*20, 0], *21]
           reached: 0
           exchanges: []
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798582698.4109821, length: 1.140871524810791}
+            clock: {start: 1798744356.9554996, length: 4.123964071273804}
             changes:
             - *10
             - table: *4
-              row: ["1", "2027-02-27 22:18:19.097533+00", "{\"credits\": 0}"]
+              row: ["1", "2027-03-01 19:12:39.775364+00", "{\"credits\": 0}"]
               count: 1
             calls: []
             violation: null
@@ -265,25 +220,25 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *12
           fault: null
           steps:
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:20.30144+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489900301440"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:20.30144+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081900301440"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *12
-          trace: *13
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:44.148722+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:44.148722+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:44.148722+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:44.148722+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *13
+          trace: *14
           reached: 0
           exchanges: []
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798582699.5653346, length: 3.164050817489624}
+            clock: {start: 1798744361.1563747, length: 8.330843448638916}
             changes:
             - *10
             - table: *4
-              row: ["1", "2027-02-27 22:18:20.30144+00", "{\"credits\": 0}"]
+              row: ["1", "2027-03-01 19:12:44.148722+00", "{\"credits\": 0}"]
               count: 1
             calls: []
             violation: null
@@ -293,25 +248,25 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *12
           fault: null
           steps:
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:23.661074+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:23.661074+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489903661074"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081903661074"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 0}, {Answered: 3}, {Ended: B}]
-          trace: [&20 [*16, 1], [*17, 2], [*18, 0], *19]
+          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:53.331034+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:53.331034+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:53.331034+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:53.331034+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *22
+          trace: *23
           reached: 0
           exchanges: []
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798582702.7413058, length: 1.2782113552093506}
+            clock: {start: 1798744369.5453644, length: 5.020028352737427}
             changes:
             - *10
             - table: *4
-              row: ["1", "2027-02-27 22:18:23.661074+00", "{\"credits\": 0}"]
+              row: ["1", "2027-03-01 19:12:53.331034+00", "{\"credits\": 0}"]
               count: 1
             calls: []
             violation: null
@@ -321,25 +276,25 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *15
           fault: null
           steps:
-          - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:24.788067+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489904788067"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-02-27 22:18:24.788067+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["857081904788067"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *14
-          trace: *15
+          - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-03-01 19:12:57.350877+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:57.350877+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:57.350877+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-03-01 19:12:57.350877+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 0}, {Answered: 3}, {Ended: A}]
+          trace: [&32 [*24, 1], [*25, 2], [*26, 0], *27]
           reached: 0
           exchanges: []
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798582704.0298455, length: 1.0848565101623535}
+            clock: {start: 1798744374.62287, length: 3.962529182434082}
             changes:
             - *10
             - table: *4
-              row: ["1", "2027-02-27 22:18:24.788067+00", "{\"credits\": 0}"]
+              row: ["1", "2027-03-01 19:12:57.350877+00", "{\"credits\": 0}"]
               count: 1
             calls: []
             violation: null
@@ -350,25 +305,25 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &21 {order: [A, B], pauses: [*8]}
+            plan: &29 {order: [A, B], pauses: [*8], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:12.231285+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:12.22351+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489892223510"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489892231285"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &22 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: &23 [*20, [{id: *5, position: 1, pauses_before: 1, is_uncontended: false}, 0], [{id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *8, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
+            - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:15.493132+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:12:15.478636+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:15.478636+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:12:15.493132+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: &30 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace: &31 [*28, [{id: *5, position: 1, pauses_before: 1, is_uncontended: false}, 0], [{id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *8, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
             reached: 1
             exchanges: []
             endings: *9
             logs: {}
             state:
-              clock: {start: 1798582691.2273717, length: 1.4718003273010254}
+              clock: {start: 1798744332.055574, length: 4.663243532180786}
               changes:
               - *10
               - table: *4
-                row: ["1", "2027-01-28 22:18:12.22351+00", "{\"credits\": 0}"]
+                row: ["1", "2027-01-30 19:12:15.478636+00", "{\"credits\": 0}"]
                 count: 1
               calls: []
               violation: null
@@ -379,25 +334,25 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *21
+          - plan: *29
             fault: null
             steps:
-            - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:25.948961+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-28 22:18:25.946253+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489905946253"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["854489905948961"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: *22
-            trace: *23
+            - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:13:01.648436+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:13:01.639261+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:13:01.639261+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:13:01.648436+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: *30
+            trace: *31
             reached: 1
             exchanges: []
             endings: *9
             logs: {}
             state:
-              clock: {start: 1798582705.125379, length: 1.30580472946167}
+              clock: {start: 1798744378.636931, length: 4.299798011779785}
               changes:
               - *10
               - table: *4
-                row: ["1", "2027-01-28 22:18:25.946253+00", "{\"credits\": 0}"]
+                row: ["1", "2027-01-30 19:13:01.639261+00", "{\"credits\": 0}"]
                 count: 1
               calls: []
               violation: null
@@ -409,14 +364,50 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *7, unaffected: []}]}
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*6], swaps_workers: false}
+            fault: null
+            steps:
+            - {slot: A, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:13:05.996793+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: ["?column?"], first: ["'2027-01-30 19:13:05.974769+00'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:13:05.974769+00'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE plans SET ends = $1 WHERE id = 1, ["'2027-01-30 19:13:05.996793+00'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Ended: B}]
+            trace: [*32, [{id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 0], [{id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *6, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
+            reached: 1
+            exchanges: []
+            endings: *9
+            logs: {}
+            state:
+              clock: {start: 1798744383.0195334, length: 4.184312343597412}
+              changes:
+              - *10
+              - table: *4
+                row: ["1", "2027-01-30 19:13:05.974769+00", "{\"credits\": 0}"]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *11
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
     follow_ups:
     - - race
       - 1
-      - window_end: UPDATE plans SET ends = 854489880736875 WHERE id = 1
+      - window_end: UPDATE plans SET ends = '2027-01-30 19:12:00.432279+00' WHERE id = 1
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 1046957690, occurrence: 0}, [&26 {file: kinds.py, line: 63, function: lost_extension, is_package: false}, &24 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3830615899, occurrence: 0}, [{file: kinds.py, line: 41, function: one, is_package: false}, &25 {file: kinds.py, line: 62, function: lost_extension, is_package: false}, *24]]]
-          naming_table: [[3830615899, *25], [1046957690, *26]]
+          traces: [[*7, [{file: kinds.py, line: 41, function: one, is_package: false}, &34 {file: kinds.py, line: 62, function: lost_extension, is_package: false}, &33 {file: kinds.py, line: 252, function: null, is_package: false}]], [*8, [&35 {file: kinds.py, line: 63, function: lost_extension, is_package: false}, *33]]]
+          naming_table: [[3830615899, *34], [1046957690, *35]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

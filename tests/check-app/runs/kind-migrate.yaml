@@ -1,33 +1,38 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: an operation changes the schema, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: an operation changes the schema, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [counters, events, jobs, lines, meta, orders, plans, seats, tags, users]
     indirect: [bump, one_seat]
     routines: [bump, one_seat]
     committing: [bump]
     compound: []
+    notifying: []
     triggered: [seats]
     deferred: {}
+    unique: {counters: ["1:id"], events: ["1:id"], jobs: ["1:id"], lines: ["1:id"], meta: ["1:name"], orders: ["1:id"], plans: ["1:id"], tags: ["1:name"], users: ["1:id"]}
     cascading: []
     neighbours: {}
     is_mutable: true
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [2, 3], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [4, 6], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &13 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &21
-        - &13 {slot: A, statement: &1 {Sql: [[SELECT to_regclass('roles'), []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [to_regclass], first: ['NULL'], count: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &14 {slot: A, statement: &4 {Sql: [[CREATE TABLE roles (name text), []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &15 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &14
+        - &27 {slot: A, statement: &1 {Sql: [[SELECT to_regclass('roles'), []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [to_regclass], first: ['NULL'], count: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: A, statement: &4 {Sql: [[CREATE TABLE roles (name text), []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &36 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [to_regclass], first: ["'roles'"], count: 1}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &28 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &22 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}]
-        trace: &23
-        - &29 [&49 {id: &8 {actor: A, label: 222079699, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &40 [{id: &16 {actor: A, label: 1840061393, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        events: &15 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}]
+        trace: &16
+        - &29 [&60 {id: &8 {actor: A, label: 222079699, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &43 [{id: &26 {actor: A, label: 1840061393, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [{id: &9 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: &6 {actor: B, label: 222079699, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: &7 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -36,27 +41,27 @@ Checked:
         endings: &10 {A: &2 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *2}
         logs: {}
         state:
-          clock: {start: 1798582333.1789458, length: 7.324758291244507}
+          clock: {start: 1798744527.0304065, length: 5.336136341094971}
           changes: &11 [{table: {name: schema, columns: [{name: object, is_key: true, data_type: "", is_generated: false}, {name: definition, is_key: false, data_type: "", is_generated: false}], quoted: "", is_view: false}, row: [column roles.name, text], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &12 [22490, 23102, 28586, 29077, 33273, 33371, 34039, 34497, 36669, 38047, 39919, 40751, 40847, 41133, 43317, 43407, 43745, 44045, 44575, 45721, 46779, 46823]
+          ports: &12 [17421, 19157, 19446, 23837, 33917, 34127, 34317, 36233, 36367, 36431, 36537, 37075, 37833, 39703, 40307, 41079, 41617, 41971, 42927, 43597, 43721, 44261]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
         - &17 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &18 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &19 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &59 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}]
         trace:
-        - [{id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [{id: &20 {actor: B, label: 1840061393, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &52 [&48 {id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &53 [{id: &20 {actor: B, label: 1840061393, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: *8, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -65,7 +70,7 @@ Checked:
         endings: *10
         logs: {}
         state:
-          clock: {start: 1798582343.8201313, length: 5.876748323440552}
+          clock: {start: 1798744533.1719608, length: 5.288364410400391}
           changes: *11
           calls: []
           violation: null
@@ -74,61 +79,17 @@ Checked:
           ports: *12
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *13
         fault: null
-        steps: &35
-        - *13
-        - *14
-        - *15
-        events: &36 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
-        trace: &37 [[{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *16, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: []
-        endings: &38 {A: *2}
-        logs: {}
-        state:
-          clock: {start: 1798582352.4227574, length: 2.950343608856201}
-          changes: *11
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *12
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &24
-        - *17
-        - *18
-        - *19
-        events: &25 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
-        trace: &26 [[{id: *6, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *20, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: []
-        endings: &27 {B: *2}
-        logs: {}
-        state:
-          clock: {start: 1798582358.0832248, length: 3.7054500579833984}
-          changes: *11
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *12
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *21
-        events: *22
-        trace: *23
+        steps: *14
+        events: *15
+        trace: *16
         reached: 0
         exchanges: []
         endings: *10
         logs: {}
         state:
-          clock: {start: 1798582364.7691445, length: 6.969803810119629}
+          clock: {start: 1798744520.6598248, length: 5.820374011993408}
           changes: *11
           calls: []
           violation: null
@@ -140,17 +101,20 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B], pauses: []}
+          plan: &21 {order: [B], pauses: [], swaps_workers: false}
           fault: null
-          steps: *24
-          events: *25
-          trace: *26
+          steps: &22
+          - *17
+          - *18
+          - *19
+          events: &23 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
+          trace: &24 [[{id: *6, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *20, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
           reached: 0
           exchanges: []
-          endings: *27
+          endings: &25 {B: *2}
           logs: {}
           state:
-            clock: {start: 1798582385.415133, length: 2.7946670055389404}
+            clock: {start: 1798744546.479035, length: 3.6896750926971436}
             changes: *11
             calls: []
             violation: null
@@ -160,37 +124,37 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: *21
-          events: *22
-          trace: *23
+          steps: *22
+          events: *23
+          trace: *24
+          reached: 0
+          exchanges: []
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798744550.944891, length: 1.9931282997131348}
+            changes: *11
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *12
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *13
+          fault: null
+          steps: *14
+          events: *15
+          trace: *16
           reached: 0
           exchanges: []
           endings: *10
           logs: {}
           state:
-            clock: {start: 1798582394.3526728, length: 4.361484527587891}
-            changes: *11
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *12
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps: *24
-          events: *25
-          trace: *26
-          reached: 0
-          exchanges: []
-          endings: *27
-          logs: {}
-          state:
-            clock: {start: 1798582401.207032, length: 2.9768354892730713}
+            clock: {start: 1798744557.5702078, length: 4.650555372238159}
             changes: *11
             calls: []
             violation: null
@@ -201,27 +165,27 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &30 {order: [A, B], pauses: [*16]}
+            plan: &30 {order: [A, B], pauses: [*26], swaps_workers: false}
             fault: null
             steps: &31
-            - *13
-            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &43 {Error: {message: relation "roles" already exists, conflict: null}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &39 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *27
+            - &70 {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &46 {Error: {message: relation "roles" already exists, conflict: null}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &42 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &69 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *28
-            - {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &71 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: &32 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
             trace: &33
             - *29
-            - &45 [&41 {id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &50 [&42 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&44 {id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &66 [&45 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [{id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: &52 {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - [{id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: &56 {actor: A, label: 2093668477, occurrence: 0}, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: []
             endings: &34
-              A: &47
+              A: &50
                 has_succeeded: false
                 exit: {Code: 1}
                 stdout: ""
@@ -229,7 +193,7 @@ Checked:
               B: *2
             logs: {}
             state:
-              clock: {start: 1798582380.2794983, length: 2.9145219326019287}
+              clock: {start: 1798744541.5013862, length: 4.514768362045288}
               changes: *11
               calls: []
               violation: null
@@ -250,26 +214,7 @@ Checked:
             endings: *34
             logs: {}
             state:
-              clock: {start: 1798582406.3628032, length: 2.611828565597534}
-              changes: *11
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *12
-              delay_queues: []
-              has_unread_keys: false
-          - plan: *30
-            fault: null
-            steps: *31
-            events: *32
-            trace: *33
-            reached: 1
-            exchanges: []
-            endings: *34
-            logs: {}
-            state:
-              clock: {start: 1798582410.9932427, length: 3.3414578437805176}
+              clock: {start: 1798744563.199874, length: 4.396779537200928}
               changes: *11
               calls: []
               violation: null
@@ -279,17 +224,20 @@ Checked:
               delay_queues: []
               has_unread_keys: false
           controls:
-          - plan: {order: [A], pauses: []}
+          - plan: &37 {order: [A], pauses: [], swaps_workers: false}
             fault: null
-            steps: *35
-            events: *36
-            trace: *37
+            steps: &38
+            - *27
+            - *35
+            - *36
+            events: &39 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
+            trace: &40 [[{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *26, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
             reached: 0
             exchanges: []
-            endings: *38
+            endings: &41 {A: *2}
             logs: {}
             state:
-              clock: {start: 1798582389.899607, length: 2.1524479389190674}
+              clock: {start: 1798744553.266718, length: 3.89961838722229}
               changes: *11
               calls: []
               violation: null
@@ -300,18 +248,39 @@ Checked:
               has_unread_keys: false
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *8, unaffected: []}]}
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: *37
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *38
+          events: *39
+          trace: *40
           reached: 0
           exchanges: []
-          endings: *38
+          endings: *41
           logs: {}
           state:
-            clock: {start: 1798582422.9796264, length: 3.467031478881836}
+            clock: {start: 1798744571.5004168, length: 2.8667795658111572}
+            changes: *11
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *12
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *37
+          fault: null
+          steps: *38
+          events: *39
+          trace: *40
+          reached: 0
+          exchanges: []
+          endings: *41
+          logs: {}
+          state:
+            clock: {start: 1798744574.8140311, length: 1.90362548828125}
             changes: *11
             calls: []
             violation: null
@@ -322,35 +291,35 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*9]}
+            plan: {order: [A, B], pauses: [*9], swaps_workers: false}
             fault: null
             steps:
-            - *13
-            - *14
-            - *15
-            - *39
-            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &48 {Error: {message: duplicate key value violates unique constraint "pg_type_typname_nsp_index", conflict: Constraint}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &44 {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *27
+            - *35
+            - *36
+            - *42
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &51 {Error: {message: duplicate key value violates unique constraint "pg_type_typname_nsp_index", conflict: Constraint}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &47 {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Ended: B}]
             trace:
             - *29
-            - *40
-            - [*41, 3]
-            - [*42, 4]
+            - *43
+            - [*44, 3]
+            - [*45, 4]
             - [{id: *9, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - [{id: &46 {actor: B, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            - [{id: &49 {actor: B, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: []
-            endings:
+            endings: &78
               A: *2
-              B: &53
+              B: &57
                 has_succeeded: false
                 exit: {Code: 1}
                 stdout: ""
                 stderr: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/kinds.py\", line 252, in <module>\n    globals()[sys.argv[1]](*sys.argv[2:])\n  File \"/locklab/tests/check-app/kinds.py\", line 178, in migrate\n    db.execute(\"CREATE TABLE roles (name text)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"pg_type_typname_nsp_index\"\nDETAIL:  Key (typname, typnamespace)=(roles, 2200) already exists.\n"
             logs: {}
             state:
-              clock: {start: 1798582417.168492, length: 3.7629621028900146}
+              clock: {start: 1798744567.8383863, length: 3.3053035736083984}
               changes: *11
               calls: []
               violation: null
@@ -366,31 +335,31 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*16, *20]}
+            plan: {order: [B, A], pauses: [*20], swaps_workers: false}
             fault: null
             steps:
-            - *13
-            - *14
-            - *39
-            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *43, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *15
-            - *44
-            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Paused: 3}, {Answered: 1}, {Answered: 4}, {Ended: A}, {Answered: 3}, {Answered: 5}, {Ended: B}]
+            - *27
+            - *42
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *46, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *35
+            - *36
+            - *47
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 2}, {Answered: 5}, {Ended: B}]
             trace:
-            - *29
-            - *45
-            - [&51 {id: *16, position: 0, pauses_before: 2, is_uncontended: false}, 1]
-            - [{id: *9, position: 0, pauses_before: 2, is_uncontended: false}, 4]
-            - [{id: *20, position: 1, pauses_before: 2, is_uncontended: true}, 3]
-            - [{id: *46, position: 1, pauses_before: 2, is_uncontended: true}, 5]
-            reached: 2
+            - &72 [*48, 1]
+            - &73 [&54 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 0]
+            - &76 [&55 {id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *20, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - [{id: *49, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            reached: 1
             exchanges: []
-            endings:
+            endings: &61
               A: *2
-              B: *47
+              B: *50
             logs: {}
             state:
-              clock: {start: 1798582429.334977, length: 4.484495162963867}
+              clock: {start: 1798744577.049882, length: 4.244109630584717}
               changes: *11
               calls: []
               violation: null
@@ -403,34 +372,72 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
-          count: 2
+          count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*16, *7]}
+            plan: {order: [B, A], pauses: [*7], swaps_workers: false}
             fault: null
             steps:
             - *17
-            - {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *48, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *18
             - *19
-            - {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Paused: 4}, {Waited: 2}, {Answered: 4}, {Answered: 2}, {Ended: B}, {Answered: 5}, {Ended: A}]
+            - &58 {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &62 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *51, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &63 {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Waited: 4}, {Answered: 2}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Ended: A}]
             trace:
-            - [*49, 1]
-            - [*41, 0]
-            - *50
-            - [*51, 2]
-            - [{id: *7, position: 1, pauses_before: 2, is_uncontended: true}, 4]
-            - [{id: *52, position: 0, pauses_before: 2, is_uncontended: true}, 5]
-            reached: 2
+            - *52
+            - *53
+            - [*54, 3]
+            - [*55, 4]
+            - [{id: *7, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - [{id: *56, position: 1, pauses_before: 1, is_uncontended: true}, 5]
+            reached: 1
             exchanges: []
-            endings:
-              A: *53
+            endings: &68
+              A: *57
               B: *2
             logs: {}
             state:
-              clock: {start: 1798582441.9171588, length: 3.079327344894409}
+              clock: {start: 1798744581.7034683, length: 4.404857397079468}
+              changes: *11
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *12
+              delay_queues: []
+              has_unread_keys: false
+          number: 4
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*26, *20], swaps_workers: false}
+            fault: null
+            steps:
+            - *17
+            - *58
+            - &74 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *46, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *59
+            - &75 {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Paused: 3}, {Answered: 2}, {Answered: 4}, {Ended: A}, {Answered: 3}, {Answered: 5}, {Ended: B}]
+            trace:
+            - &64 [*60, 1]
+            - &65 [*44, 0]
+            - &67 [{id: *26, position: 0, pauses_before: 2, is_uncontended: false}, 2]
+            - [{id: *9, position: 0, pauses_before: 2, is_uncontended: false}, 4]
+            - [{id: *20, position: 1, pauses_before: 2, is_uncontended: true}, 3]
+            - [{id: *49, position: 1, pauses_before: 2, is_uncontended: true}, 5]
+            reached: 2
+            exchanges: []
+            endings: *61
+            logs: {}
+            state:
+              clock: {start: 1798744586.7424817, length: 4.92476487159729}
               changes: *11
               calls: []
               violation: null
@@ -443,7 +450,130 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
+          count: 2
+      - Schedule:
+          run:
+            plan: {order: [A, B], pauses: [*26, *7], swaps_workers: false}
+            fault: null
+            steps:
+            - *17
+            - *58
+            - *62
+            - *18
+            - *19
+            - *63
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Paused: 4}, {Waited: 2}, {Answered: 4}, {Answered: 2}, {Ended: B}, {Answered: 5}, {Ended: A}]
+            trace:
+            - *64
+            - *65
+            - *66
+            - *67
+            - [{id: *7, position: 1, pauses_before: 2, is_uncontended: true}, 4]
+            - [{id: *56, position: 0, pauses_before: 2, is_uncontended: true}, 5]
+            reached: 2
+            exchanges: []
+            endings: *68
+            logs: {}
+            state:
+              clock: {start: 1798744597.326741, length: 4.185470104217529}
+              changes: *11
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *12
+              delay_queues: []
+              has_unread_keys: false
+          number: 7
+          replays: []
+          controls: []
+          has_late_job: false
           count: 1
-    follow_ups: [[error, 1, {window_end: COMMIT, sources: {was_tried: true, traces: [[{actor: A, label: 1840061393, occurrence: 0}, [{file: kinds.py, line: 178, function: migrate, is_package: false}, {file: kinds.py, line: 252, function: null, is_package: false}]]], naming_table: []}, fix: Untried}]]
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*20, *26], swaps_workers: false}
+            fault: null
+            steps:
+            - *27
+            - *42
+            - *69
+            - *70
+            - *28
+            - *71
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Paused: 3}, {Answered: 2}, {Answered: 4}, {Ended: B}, {Answered: 3}, {Answered: 5}, {Ended: A}]
+            trace:
+            - *72
+            - *73
+            - [&77 {id: *20, position: 0, pauses_before: 2, is_uncontended: false}, 2]
+            - [{id: *7, position: 0, pauses_before: 2, is_uncontended: false}, 4]
+            - [{id: *26, position: 1, pauses_before: 2, is_uncontended: true}, 3]
+            - [{id: *56, position: 1, pauses_before: 2, is_uncontended: true}, 5]
+            reached: 2
+            exchanges: []
+            endings: *34
+            logs: {}
+            state:
+              clock: {start: 1798744602.016218, length: 4.100142002105713}
+              changes: *11
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *12
+              delay_queues: []
+              has_unread_keys: false
+          number: 8
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 2
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*20, *9], swaps_workers: false}
+            fault: null
+            steps:
+            - *17
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *51, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *58
+            - *74
+            - *59
+            - *75
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Waited: 1}, {Answered: 4}, {Answered: 1}, {Ended: A}, {Answered: 5}, {Ended: B}]
+            trace:
+            - *52
+            - [*54, 2]
+            - *76
+            - [*77, 1]
+            - [{id: *9, position: 1, pauses_before: 2, is_uncontended: true}, 4]
+            - [{id: *49, position: 0, pauses_before: 2, is_uncontended: true}, 5]
+            reached: 2
+            exchanges: []
+            endings: *78
+            logs: {}
+            state:
+              clock: {start: 1798744610.6319401, length: 3.9683053493499756}
+              changes: *11
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *12
+              delay_queues: []
+              has_unread_keys: false
+          number: 10
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups:
+    - - error
+      - 1
+      - window_end: COMMIT
+        sources:
+          was_tried: true
+          traces: [[*8, [{file: kinds.py, line: 41, function: one, is_package: false}, &80 {file: kinds.py, line: 177, function: migrate, is_package: false}, &79 {file: kinds.py, line: 252, function: null, is_package: false}]], [*26, [{file: kinds.py, line: 178, function: migrate, is_package: false}, *79]]]
+          naming_table: [[222079699, *80]]
+        fix: Untried
   unchecked: []
+  independent: []
   aborted: null

@@ -1,110 +1,115 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [counters, events, jobs, lines, meta, orders, plans, seats, tags, users]
     indirect: [bump, one_seat]
     routines: [bump, one_seat]
     committing: [bump]
     compound: []
+    notifying: []
     triggered: [seats]
     deferred: {}
+    unique: {counters: ["1:id"], events: ["1:id"], jobs: ["1:id"], lines: ["1:id"], meta: ["1:name"], orders: ["1:id"], plans: ["1:id"], tags: ["1:name"], users: ["1:id"]}
     cascading: []
     neighbours: {}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [1, 12]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [8, 0], missed: [0, 0], pending: [0, 32]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &31 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &31 {slot: A, statement: &2 {Sql: [[SELECT data FROM plans WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &9 {Rows: {columns: [data], first: ["'{\"credits\": 0}'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &3 ["'{\"credits\": 1, \"updated\": 1798582198.28\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &32 {slot: A, statement: &4 {Sql: [[UPDATE meta SET value = clock_timestamp() WHERE name = 'seen', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &33 {slot: A, statement: &5 {Sql: [[SELECT value FROM meta WHERE name = 'views', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &10 {Rows: {columns: [value], first: ["0"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &34 {slot: A, statement: &11 {Sql: [[UPDATE meta SET value = $1 WHERE name = 'views', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &32 {slot: A, statement: &2 {Sql: [[SELECT data FROM plans WHERE id = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &9 {Rows: {columns: [data], first: ["'{\"credits\": 0}'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &3 ["'{\"credits\": 1, \"updated\": 1798744745.43\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &33 {slot: A, statement: &4 {Sql: [[UPDATE meta SET value = clock_timestamp() WHERE name = 'seen', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &34 {slot: A, statement: &5 {Sql: [[SELECT value FROM meta WHERE name = 'views', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &10 {Rows: {columns: [value], first: ["0"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &35 {slot: A, statement: &11 {Sql: [[UPDATE meta SET value = $1 WHERE name = 'views', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *3, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582199.72\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &41 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &42 {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &13 {Rows: {columns: [value], first: ["1"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &43 {slot: B, statement: &14 {Sql: [[UPDATE meta SET value = $1 WHERE name = 'views', ["2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &44 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
-        trace: &45
-        - [&68 {id: &20 {actor: A, label: 3083918921, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [&77 {id: &21 {actor: A, label: 2644749436, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [&78 {id: &22 {actor: A, label: 3566248279, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&79 {id: &23 {actor: A, label: 1203889119, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: &24 {actor: A, label: 3541808462, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [{id: &15 {actor: B, label: 3083918921, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
-        - [{id: &16 {actor: B, label: 2644749436, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
-        - [{id: &17 {actor: B, label: 3566248279, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
-        - [{id: &18 {actor: B, label: 1203889119, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
-        - [{id: &19 {actor: B, label: 3541808462, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744748.19\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &37 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &38 {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &13 {Rows: {columns: [value], first: ["1"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &39 {slot: B, statement: &14 {Sql: [[UPDATE meta SET value = $1 WHERE name = 'views', ["2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &40 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+        trace: &41
+        - &72 [&56 {id: &20 {actor: A, label: 3083918921, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &100 [&57 {id: &21 {actor: A, label: 2644749436, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &101 [&58 {id: &22 {actor: A, label: 3566248279, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &102 [&59 {id: &23 {actor: A, label: 1203889119, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&60 {id: &24 {actor: A, label: 3541808462, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [&61 {id: &15 {actor: B, label: 3083918921, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &62 [{id: &16 {actor: B, label: 2644749436, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - &63 [{id: &17 {actor: B, label: 3566248279, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - &64 [{id: &18 {actor: B, label: 1203889119, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - &65 [{id: &19 {actor: B, label: 3541808462, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 9]
         reached: 0
         exchanges: []
         endings: &25 {A: &6 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *6}
         logs: {}
         state:
-          clock: {start: 1798582197.2132108, length: 2.7506134510040283}
+          clock: {start: 1798744743.2445054, length: 5.510388612747192}
           changes:
-          - {table: &7 {name: meta, columns: [{name: name, is_key: true, data_type: "", is_generated: false}, {name: value, is_key: false, data_type: "", is_generated: false}], quoted: public.meta, is_view: false}, row: [seen, "2026-12-29 22:09:59.744324+00"], count: 1}
+          - {table: &7 {name: meta, columns: [{name: name, is_key: true, data_type: "", is_generated: false}, {name: value, is_key: false, data_type: "", is_generated: false}], quoted: public.meta, is_view: false}, row: [seen, "2026-12-31 19:19:08.203344+00"], count: 1}
           - &26 {table: *7, row: [seen, "0"], count: -1}
           - &27 {table: *7, row: [views, "0"], count: -1}
           - &28 {table: *7, row: [views, "2"], count: 1}
           - &29
             table: &8 {name: plans, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: ends, is_key: false, data_type: "", is_generated: false}, {name: data, is_key: false, data_type: "", is_generated: false}], quoted: public.plans, is_view: false}
-            row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 0}"]
+            row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 0}"]
             count: -1
           - table: *8
-            row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582199.7286623}"]
+            row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744748.1922042}"]
             count: 1
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &30 [24191, 24305, 26591, 28944, 36125, 36357, 36707, 36949, 37239, 37459, 37999, 38523, 40057, 40467, 42365, 42583, 43127, 44115, 44321, 45537, 45901, 46027]
+          ports: &30 [20703, 23866, 24828, 25881, 33603, 34211, 34377, 35039, 36783, 37481, 37639, 38969, 39589, 39909, 39969, 40303, 41035, 41095, 41965, 43291, 45169, 45577]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &42 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &35 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *9, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &12 ["'{\"credits\": 1, \"updated\": 1798582200.80\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &36 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &37 {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &38 {slot: B, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &43 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *9, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &12 ["'{\"credits\": 1, \"updated\": 1798744751.38\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &44 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &45 {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &46 {slot: B, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *12, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582201.90\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &47 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &48 {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &49 {slot: A, statement: *14, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &50 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
-        trace: &51
-        - [&58 {id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [&59 {id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [&60 {id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&61 {id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&62 {id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [&63 {id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 5]
-        - &64 [{id: *21, position: 1, pauses_before: 0, is_uncontended: true}, 6]
-        - &65 [{id: *22, position: 1, pauses_before: 0, is_uncontended: true}, 7]
-        - &66 [{id: *23, position: 1, pauses_before: 0, is_uncontended: true}, 8]
-        - &67 [{id: *24, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744753.03\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &48 {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &49 {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &50 {slot: A, statement: *14, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &51 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+        trace: &52
+        - [&113 {id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [&116 {id: *16, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [{id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [{id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [{id: *21, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [{id: *22, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - [{id: *23, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - [{id: *24, position: 1, pauses_before: 0, is_uncontended: true}, 9]
         reached: 0
         exchanges: []
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798582199.9804134, length: 2.3189537525177}
+          clock: {start: 1798744748.804679, length: 4.654977560043335}
           changes:
-          - {table: *7, row: [seen, "2026-12-29 22:10:01.923252+00"], count: 1}
+          - {table: *7, row: [seen, "2026-12-31 19:19:13.0559+00"], count: 1}
           - *26
           - *27
           - *28
           - *29
           - table: *8
-            row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582201.90117}"]
+            row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744753.0384274}"]
             count: 1
           calls: []
           violation: null
@@ -113,109 +118,35 @@ Checked:
           ports: *30
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *31
         fault: null
         steps:
-        - *31
-        - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798582203.39\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *32
+        - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &36 ["'{\"credits\": 1, \"updated\": 1798744739.87\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *33
         - *34
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}]
-        trace:
-        - [{id: *20, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *22, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *23, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *24, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        reached: 0
-        exchanges: []
-        endings: {A: *6}
-        logs: {}
-        state:
-          clock: {start: 1798582202.3249528, length: 1.2173042297363281}
-          changes:
-          - {table: *7, row: [seen, "2026-12-29 22:10:03.404282+00"], count: 1}
-          - *26
-          - *27
-          - &39 {table: *7, row: [views, "1"], count: 1}
-          - *29
-          - table: *8
-            row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 1, \"updated\": 1798582203.397477}"]
-            count: 1
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *30
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
         - *35
-        - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798582204.24\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *36
+        - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *36, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744742.73\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *37
         - *38
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
-        trace:
-        - [{id: *15, position: 0, pauses_before: 0, is_uncontended: true}, 0]
-        - [{id: *16, position: 0, pauses_before: 0, is_uncontended: true}, 1]
-        - [{id: *17, position: 0, pauses_before: 0, is_uncontended: true}, 2]
-        - [{id: *18, position: 0, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: *19, position: 0, pauses_before: 0, is_uncontended: true}, 4]
-        reached: 0
-        exchanges: []
-        endings: {B: *6}
-        logs: {}
-        state:
-          clock: {start: 1798582203.5537746, length: 0.8431248664855957}
-          changes:
-          - {table: *7, row: [seen, "2026-12-29 22:10:04.254042+00"], count: 1}
-          - *26
-          - *27
-          - *39
-          - *29
-          - table: *8
-            row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 1, \"updated\": 1798582204.2442732}"]
-            count: 1
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *30
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps:
-        - *31
-        - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &40 ["'{\"credits\": 1, \"updated\": 1798582205.48\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *32
-        - *33
-        - *34
-        - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *40, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582207.42\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *41
-        - *42
-        - *43
-        events: *44
-        trace: *45
+        - *39
+        events: *40
+        trace: *41
         reached: 0
         exchanges: []
         endings: *25
         logs: {}
         state:
-          clock: {start: 1798582204.4172993, length: 3.3934731483459473}
+          clock: {start: 1798744737.3364575, length: 5.8499755859375}
           changes:
-          - {table: *7, row: [seen, "2026-12-29 22:10:07.449143+00"], count: 1}
+          - {table: *7, row: [seen, "2026-12-31 19:19:02.744593+00"], count: 1}
           - *26
           - *27
           - *28
           - *29
           - table: *8
-            row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582207.4260652}"]
+            row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744742.7352026}"]
             count: 1
           calls: []
           violation: null
@@ -227,35 +158,35 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *42
           fault: null
           steps:
-          - *35
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &46 ["'{\"credits\": 1, \"updated\": 1798582212.68\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *36
-          - *37
-          - *38
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *46, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582214.07\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *47
+          - *43
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &47 ["'{\"credits\": 1, \"updated\": 1798744761.24\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *44
+          - *45
+          - *46
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *47, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744764.05\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *48
           - *49
-          events: *50
-          trace: *51
+          - *50
+          events: *51
+          trace: *52
           reached: 0
           exchanges: []
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798582211.4800308, length: 3.022975444793701}
+            clock: {start: 1798744758.7956212, length: 5.803768634796143}
             changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:14.09035+00"], count: 1}
+            - {table: *7, row: [seen, "2026-12-31 19:19:24.075851+00"], count: 1}
             - *26
             - *27
             - *28
             - *29
             - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582214.0726213}"]
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744764.0516279}"]
               count: 1
             calls: []
             violation: null
@@ -265,73 +196,73 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *31
           fault: null
           steps:
-          - *31
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &52 ["'{\"credits\": 1, \"updated\": 1798582215.55\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *32
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &53 ["'{\"credits\": 1, \"updated\": 1798744766.21\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *33
           - *34
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *52, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582216.93\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
-          - *42
-          - *43
-          events: *44
-          trace: *45
-          reached: 0
-          exchanges: []
-          endings: *25
-          logs: {}
-          state:
-            clock: {start: 1798582214.55349, length: 2.897763729095459}
-            changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:16.966786+00"], count: 1}
-            - *26
-            - *27
-            - *28
-            - *29
-            - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582216.9350479}"]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *30
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
           - *35
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &53 ["'{\"credits\": 1, \"updated\": 1798582219.90\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *36
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *53, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744767.85\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *37
           - *38
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *53, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582221.52\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *47
+          - *39
+          events: *40
+          trace: *41
+          reached: 0
+          exchanges: []
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798744764.701031, length: 3.5291693210601807}
+            changes:
+            - {table: *7, row: [seen, "2026-12-31 19:19:27.878322+00"], count: 1}
+            - *26
+            - *27
+            - *28
+            - *29
+            - table: *8
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744767.8552501}"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *30
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *42
+          fault: null
+          steps:
+          - *43
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &54 ["'{\"credits\": 1, \"updated\": 1798744769.64\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *44
+          - *45
+          - *46
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *54, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744771.50\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *48
           - *49
-          events: *50
-          trace: *51
+          - *50
+          events: *51
+          trace: *52
           reached: 0
           exchanges: []
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798582217.498733, length: 4.407962322235107}
+            clock: {start: 1798744768.281524, length: 3.525226354598999}
             changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:21.543417+00"], count: 1}
+            - {table: *7, row: [seen, "2026-12-31 19:19:31.513413+00"], count: 1}
             - *26
             - *27
             - *28
             - *29
             - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582221.522813}"]
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744771.504315}"]
               count: 1
             calls: []
             violation: null
@@ -341,159 +272,159 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *31
           fault: null
           steps:
-          - *31
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &54 ["'{\"credits\": 1, \"updated\": 1798582223.64\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *32
-          - *33
-          - *34
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *54, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582223.98\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
-          - *42
-          - *43
-          events: *44
-          trace: *45
-          reached: 0
-          exchanges: []
-          endings: *25
-          logs: {}
-          state:
-            clock: {start: 1798582221.9376771, length: 2.4212400913238525}
-            changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:24.002372+00"], count: 1}
-            - *26
-            - *27
-            - *28
-            - *29
-            - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582223.9877348}"]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *30
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - *31
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &55 ["'{\"credits\": 1, \"updated\": 1798582225.43\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *32
-          - *33
-          - *34
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *55, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582228.14\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
-          - *42
-          - *43
-          events: *44
-          trace: *45
-          reached: 0
-          exchanges: []
-          endings: *25
-          logs: {}
-          state:
-            clock: {start: 1798582224.3693883, length: 4.312388181686401}
-            changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:28.163169+00"], count: 1}
-            - *26
-            - *27
-            - *28
-            - *29
-            - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582228.1441975}"]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *30
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - *31
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &56 ["'{\"credits\": 1, \"updated\": 1798582230.62\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *32
-          - *33
-          - *34
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *56, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582231.10\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
-          - *42
-          - *43
-          events: *44
-          trace: *45
-          reached: 0
-          exchanges: []
-          endings: *25
-          logs: {}
-          state:
-            clock: {start: 1798582228.723231, length: 2.9216299057006836}
-            changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:31.125782+00"], count: 1}
-            - *26
-            - *27
-            - *28
-            - *29
-            - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582231.1082916}"]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *30
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [data], first: &57 ["'{\"credits\": 1, \"updated\": 1798582233.53\u2026'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, *57]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
-          - {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582233.87\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *32
-          - {slot: A, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *14, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 0}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [data], first: &55 ["'{\"credits\": 1, \"updated\": 1798744773.34\u2026'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &69 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, *55]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *48
+          - &85 {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &86 {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744773.64\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *44
+          - {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *14, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 0}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
           trace:
-          - [*58, 1]
-          - [*59, 2]
-          - [*60, 3]
-          - [*61, 4]
-          - [*62, 5]
-          - [*63, 0]
+          - &70 [*56, 1]
+          - &87 [*57, 2]
+          - &88 [*58, 3]
+          - &89 [*59, 4]
+          - [*60, 5]
+          - [*61, 0]
+          - *62
+          - *63
           - *64
           - *65
-          - *66
-          - *67
           reached: 0
           exchanges: []
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798582231.742904, length: 2.4365451335906982}
+            clock: {start: 1798744771.8376882, length: 2.2443768978118896}
             changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:33.889694+00"], count: 1}
+            - {table: *7, row: [seen, "2026-12-31 19:19:33.652409+00"], count: 1}
             - *26
             - *27
             - *28
             - *29
             - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582233.8788896}"]
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744773.6456842}"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *30
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *31
+          fault: null
+          steps:
+          - *32
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &66 ["'{\"credits\": 1, \"updated\": 1798744775.91\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *33
+          - *34
+          - *35
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *66, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744779.00\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *37
+          - *38
+          - *39
+          events: *40
+          trace: *41
+          reached: 0
+          exchanges: []
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798744774.1247115, length: 5.491332292556763}
+            changes:
+            - {table: *7, row: [seen, "2026-12-31 19:19:39.032415+00"], count: 1}
+            - *26
+            - *27
+            - *28
+            - *29
+            - table: *8
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744779.0079036}"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *30
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *31
+          fault: null
+          steps:
+          - *32
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &67 ["'{\"credits\": 1, \"updated\": 1798744781.57\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *33
+          - *34
+          - *35
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *67, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744782.00\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *37
+          - *38
+          - *39
+          events: *40
+          trace: *41
+          reached: 0
+          exchanges: []
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798744779.6566133, length: 2.677971124649048}
+            changes:
+            - {table: *7, row: [seen, "2026-12-31 19:19:42.021831+00"], count: 1}
+            - *26
+            - *27
+            - *28
+            - *29
+            - table: *8
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744782.0095165}"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *30
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *42
+          fault: null
+          steps:
+          - *43
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &68 ["'{\"credits\": 1, \"updated\": 1798744783.74\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *44
+          - *45
+          - *46
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *68, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744784.27\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *48
+          - *49
+          - *50
+          events: *51
+          trace: *52
+          reached: 0
+          exchanges: []
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798744782.3681896, length: 2.4348132610321045}
+            changes:
+            - {table: *7, row: [seen, "2026-12-31 19:19:44.290262+00"], count: 1}
+            - *26
+            - *27
+            - *28
+            - *29
+            - table: *8
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744784.274449}"]
               count: 1
             calls: []
             violation: null
@@ -504,45 +435,45 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &69 {order: [A, B], pauses: [*21]}
+            plan: &71 {order: [A, B], pauses: [*21], swaps_workers: false}
             fault: null
             steps:
-            - *35
-            - &70 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798582210.78\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798582210.79\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *36
-            - *37
-            - *38
-            - *47
+            - *43
+            - *69
+            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798744757.76\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798744757.77\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *44
+            - *45
+            - *46
             - *48
             - *49
-            events: &71 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 2}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
-            trace: &72
-            - &76 [*68, 1]
-            - &80 [{id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 0]
-            - [&81 {id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&82 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [&83 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [&84 {id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [{id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - [&94 {id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 7]
-            - &95 [{id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 8]
-            - &96 [&85 {id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            - *50
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 2}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+            trace:
+            - *70
+            - &90 [&73 {id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 0]
+            - &74 [&91 {id: *16, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &75 [&92 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &76 [&93 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - &77 [&94 {id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [&78 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - &79 [&111 {id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - &80 [{id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 8]
+            - &81 [&95 {id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 9]
             reached: 1
             exchanges: []
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798582209.3426468, length: 2.101369857788086}
+              clock: {start: 1798744755.3216822, length: 3.407749652862549}
               changes:
-              - {table: *7, row: [seen, "2026-12-29 22:10:11.131644+00"], count: 1}
+              - {table: *7, row: [seen, "2026-12-31 19:19:18.192683+00"], count: 1}
               - *26
               - *27
               - *28
               - *29
               - table: *8
-                row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 1, \"updated\": 1798582210.787193}"]
+                row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 1, \"updated\": 1798744757.7628186}"]
                 count: 1
               calls: []
               violation: null
@@ -553,35 +484,45 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *69
+          - plan: *71
             fault: null
             steps:
-            - *35
-            - *70
-            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798582236.38\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798582236.41\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *36
+            - *32
+            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798744787.32\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &112 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798744787.42\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *37
-            - *38
-            - *47
-            - *48
-            - *49
-            events: *71
-            trace: *72
+            - &98 {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &99 {slot: B, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *33
+            - &109 {slot: A, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &110 {slot: A, statement: *14, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 1}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+            trace:
+            - *72
+            - [*73, 2]
+            - *74
+            - *75
+            - *76
+            - *77
+            - [*78, 1]
+            - *79
+            - *80
+            - *81
             reached: 1
             exchanges: []
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798582234.2083366, length: 2.9260189533233643}
+              clock: {start: 1798744784.8468099, length: 3.572148561477661}
               changes:
-              - {table: *7, row: [seen, "2026-12-29 22:10:36.797376+00"], count: 1}
+              - {table: *7, row: [seen, "2026-12-31 19:19:47.956109+00"], count: 1}
               - *26
               - *27
               - *28
               - *29
               - table: *8
-                row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 1, \"updated\": 1798582236.3829176}"]
+                row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 1, \"updated\": 1798744787.3244636}"]
                 count: 1
               calls: []
               violation: null
@@ -593,36 +534,37 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *20, unaffected: []}]}
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *31
           fault: null
           steps:
-          - *31
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &73 ["'{\"credits\": 1, \"updated\": 1798582241.26\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *32
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &82 ["'{\"credits\": 1, \"updated\": 1798744795.48\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *33
           - *34
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *73, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582243.41\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
-          - *42
-          - *43
-          events: *44
-          trace: *45
+          - *35
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *82, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744797.86\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *37
+          - *38
+          - *39
+          events: *40
+          trace: *41
           reached: 0
           exchanges: []
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798582239.5020297, length: 4.368849515914917}
+            clock: {start: 1798744792.725002, length: 5.867310523986816}
             changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:43.448714+00"], count: 1}
+            - {table: *7, row: [seen, "2026-12-31 19:19:57.892654+00"], count: 1}
             - *26
             - *27
             - *28
             - *29
             - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582243.4198182}"]
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744797.8677804}"]
               count: 1
             calls: []
             violation: null
@@ -632,35 +574,35 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *42
           fault: null
           steps:
-          - *35
-          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &74 ["'{\"credits\": 1, \"updated\": 1798582245.74\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *36
-          - *37
-          - *38
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *74, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582247.19\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *47
+          - *43
+          - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &83 ["'{\"credits\": 1, \"updated\": 1798744801.51\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *44
+          - *45
+          - *46
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *83, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744804.48\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *48
           - *49
-          events: *50
-          trace: *51
+          - *50
+          events: *51
+          trace: *52
           reached: 0
           exchanges: []
           endings: *25
           logs: {}
           state:
-            clock: {start: 1798582243.89194, length: 3.7515974044799805}
+            clock: {start: 1798744798.6417565, length: 6.3935487270355225}
             changes:
-            - {table: *7, row: [seen, "2026-12-29 22:10:47.213954+00"], count: 1}
+            - {table: *7, row: [seen, "2026-12-31 19:20:04.512661+00"], count: 1}
             - *26
             - *27
             - *28
             - *29
             - table: *8
-              row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582247.1953692}"]
+              row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744804.4861124}"]
               count: 1
             calls: []
             violation: null
@@ -671,45 +613,45 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &86 {order: [A, B], pauses: [*24]}
+            plan: &96 {order: [A, B], pauses: [*24], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [data], first: &75 ["'{\"credits\": 1, \"updated\": 1798582238.57\u2026'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [data], first: &84 ["'{\"credits\": 1, \"updated\": 1798744791.56\u2026'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *69
+            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, *84]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *48
+            - *85
+            - *86
+            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744791.62\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *44
+            - *45
+            - *46
+            events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 0}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 5}, {Ended: A}]
+            trace:
             - *70
-            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, *75]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *47
-            - &88 {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &89 {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582238.59\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *36
-            - *37
-            - *38
-            events: &90 [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 0}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 5}, {Ended: A}]
-            trace: &91
-            - *76
-            - &93 [*77, 2]
-            - [*78, 3]
-            - [*79, 4]
-            - *80
-            - [*81, 6]
-            - [*82, 7]
-            - [*83, 8]
-            - [*84, 9]
-            - [*85, 5]
+            - *87
+            - *88
+            - *89
+            - *90
+            - &103 [*91, 6]
+            - &104 [*92, 7]
+            - &105 [*93, 8]
+            - &106 [*94, 9]
+            - [*95, 5]
             reached: 1
             exchanges: []
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798582237.1713912, length: 2.3028175830841064}
+              clock: {start: 1798744788.5004444, length: 4.147797346115112}
               changes:
-              - {table: *7, row: [seen, "2026-12-29 22:10:38.617724+00"], count: 1}
+              - {table: *7, row: [seen, "2026-12-31 19:19:51.651915+00"], count: 1}
               - *26
               - *27
-              - *39
+              - &107 {table: *7, row: [views, "1"], count: 1}
               - *29
               - table: *8
-                row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582238.594191}"]
+                row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744791.6237366}"]
                 count: 1
               calls: []
               violation: null
@@ -720,35 +662,45 @@ Checked:
               has_unread_keys: false
           number: 2
           replays:
-          - plan: *86
+          - plan: *96
             fault: null
             steps:
-            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [data], first: &87 ["'{\"credits\": 1, \"updated\": 1798582249.42\u2026'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *70
-            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, *87]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *47
-            - *88
-            - *89
-            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582249.47\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *36
+            - *32
+            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &97 ["'{\"credits\": 1, \"updated\": 1798744807.96\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *33
+            - *34
+            - *35
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *97, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744808.22\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *37
-            - *38
-            events: *90
-            trace: *91
+            - *98
+            - *99
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 4}, {Ended: A}]
+            trace:
+            - *72
+            - *100
+            - *101
+            - *102
+            - [*73, 5]
+            - *103
+            - *104
+            - *105
+            - *106
+            - [*95, 4]
             reached: 1
             exchanges: []
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798582247.687519, length: 2.7114648818969727}
+              clock: {start: 1798744805.1030958, length: 4.360614061355591}
               changes:
-              - {table: *7, row: [seen, "2026-12-29 22:10:49.491574+00"], count: 1}
+              - {table: *7, row: [seen, "2026-12-31 19:20:08.254367+00"], count: 1}
               - *26
               - *27
-              - *39
+              - *107
               - *29
               - table: *8
-                row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582249.4724808}"]
+                row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744808.2290344}"]
                 count: 1
               calls: []
               violation: null
@@ -760,47 +712,48 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 2], {opener: *23, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*22]}
+            plan: {order: [A, B], pauses: [*22], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [data], first: &92 ["'{\"credits\": 1, \"updated\": 1798582252.36\u2026'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *70
-            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, *92]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *47
-            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798582252.41\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *36
+            - *32
+            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, &108 ["'{\"credits\": 1, \"updated\": 1798744815.81\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *33
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [data], first: *108, count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744816.04\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *37
-            - *38
-            - *48
-            - *49
-            events: [{Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 3}, {Answered: 8}, {Answered: 9}, {Ended: A}]
+            - *98
+            - *99
+            - *109
+            - *110
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: B}, {Answered: 2}, {Answered: 8}, {Answered: 9}, {Ended: A}]
             trace:
-            - *76
-            - *93
+            - *72
+            - *100
+            - [*73, 3]
+            - [*91, 4]
+            - [*92, 5]
+            - [*93, 6]
+            - [*94, 7]
+            - [*111, 2]
             - *80
-            - [*81, 4]
-            - [*82, 5]
-            - [*83, 6]
-            - [*84, 7]
-            - [*94, 3]
-            - *95
-            - *96
+            - *81
             reached: 1
             exchanges: []
             endings: *25
             logs: {}
             state:
-              clock: {start: 1798582250.4318957, length: 3.666520833969116}
+              clock: {start: 1798744813.618888, length: 3.697979688644409}
               changes:
-              - {table: *7, row: [seen, "2026-12-29 22:10:53.294668+00"], count: 1}
+              - {table: *7, row: [seen, "2026-12-31 19:20:16.700886+00"], count: 1}
               - *26
               - *27
               - *28
               - *29
               - table: *8
-                row: ["1", "2026-12-29 22:09:53.666116+00", "{\"credits\": 2, \"updated\": 1798582252.4107237}"]
+                row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744816.0494864}"]
                 count: 1
               calls: []
               violation: null
@@ -813,23 +766,132 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
-          count: 1
+          count: 2
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*16], swaps_workers: false}
+            fault: null
+            steps:
+            - *32
+            - *112
+            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798744825.72\u2026'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 1, \"updated\": 1798744825.73\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *33
+            - *34
+            - *35
+            - *37
+            - *38
+            - *39
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 2}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+            trace:
+            - &115 [*113, 1]
+            - &117 [{id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 0]
+            - [&118 {id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&119 {id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&120 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&121 {id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [{id: *16, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - [&122 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - &123 [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 8]
+            - &124 [{id: *19, position: 0, pauses_before: 1, is_uncontended: true}, 9]
+            reached: 1
+            exchanges: []
+            endings: *25
+            logs: {}
+            state:
+              clock: {start: 1798744822.1810594, length: 4.639450311660767}
+              changes:
+              - {table: *7, row: [seen, "2026-12-31 19:20:26.213711+00"], count: 1}
+              - *26
+              - *27
+              - *28
+              - *29
+              - table: *8
+                row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 1, \"updated\": 1798744825.7277844}"]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *30
+              delay_queues: []
+              has_unread_keys: false
+          number: 5
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 2
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*17], swaps_workers: false}
+            fault: null
+            steps:
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [data], first: &114 ["'{\"credits\": 1, \"updated\": 1798744833.85\u2026'"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *112
+            - {slot: B, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, *114]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *37
+            - {slot: A, statement: {Sql: [[UPDATE plans SET data = $1 WHERE id = 1, ["'{\"credits\": 2, \"updated\": 1798744833.88\u2026'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *33
+            - *34
+            - *35
+            - *38
+            - *39
+            events: [{Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}, {Answered: 3}, {Answered: 8}, {Answered: 9}, {Ended: B}]
+            trace:
+            - *115
+            - [*116, 2]
+            - *117
+            - [*118, 4]
+            - [*119, 5]
+            - [*120, 6]
+            - [*121, 7]
+            - [*122, 3]
+            - *123
+            - *124
+            reached: 1
+            exchanges: []
+            endings: *25
+            logs: {}
+            state:
+              clock: {start: 1798744831.1635737, length: 4.1225104331970215}
+              changes:
+              - {table: *7, row: [seen, "2026-12-31 19:20:34.58877+00"], count: 1}
+              - *26
+              - *27
+              - *28
+              - *29
+              - table: *8
+                row: ["1", "2026-12-31 19:18:56.506285+00", "{\"credits\": 2, \"updated\": 1798744833.8853884}"]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *30
+              delay_queues: []
+              has_unread_keys: false
+          number: 7
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 2
     follow_ups:
     - - race
       - 1
-      - window_end: "UPDATE plans SET data = '{\"credits\": 1, \"updated\": 1798582198.28\u2026' WHERE id = 1"
+      - window_end: "UPDATE plans SET data = '{\"credits\": 1, \"updated\": 1798744745.43\u2026' WHERE id = 1"
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 2644749436, occurrence: 0}, [&100 {file: kinds.py, line: 58, function: inside_json, is_package: false}, &97 {file: kinds.py, line: 91, function: two_races, is_package: false}, &98 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3083918921, occurrence: 0}, [&101 {file: kinds.py, line: 41, function: one, is_package: false}, &99 {file: kinds.py, line: 56, function: inside_json, is_package: false}, *97, *98]]]
-          naming_table: [[3083918921, *99], [2644749436, *100]]
+          traces: [[*20, [&127 {file: kinds.py, line: 56, function: inside_json, is_package: false}, &125 {file: kinds.py, line: 91, function: two_races, is_package: false}, &126 {file: kinds.py, line: 252, function: null, is_package: false}]], [*21, [&128 {file: kinds.py, line: 58, function: inside_json, is_package: false}, *125, *126]]]
+          naming_table: [[3083918921, *127], [2644749436, *128]]
         fix: Untried
     - - race
       - 2
       - window_end: null
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 1203889119, occurrence: 0}, [*101, &103 {file: kinds.py, line: 51, function: beside_a_time, is_package: false}, &102 {file: kinds.py, line: 92, function: two_races, is_package: false}, *98]], [{actor: A, label: 3541808462, occurrence: 0}, [&104 {file: kinds.py, line: 52, function: beside_a_time, is_package: false}, *102, *98]]]
-          naming_table: [[1203889119, *103], [3541808462, *104]]
+          traces: [[*23, [&130 {file: kinds.py, line: 51, function: beside_a_time, is_package: false}, &129 {file: kinds.py, line: 92, function: two_races, is_package: false}, *126]], [*24, [&131 {file: kinds.py, line: 52, function: beside_a_time, is_package: false}, *129, *126]]]
+          naming_table: [[1203889119, *130], [3541808462, *131]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

@@ -1,72 +1,77 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [counters, events, jobs, lines, meta, orders, plans, seats, tags, users]
     indirect: [bump, one_seat]
     routines: [bump, one_seat]
     committing: [bump]
     compound: []
+    notifying: []
     triggered: [seats]
     deferred: {}
+    unique: {counters: ["1:id"], events: ["1:id"], jobs: ["1:id"], lines: ["1:id"], meta: ["1:name"], orders: ["1:id"], plans: ["1:id"], tags: ["1:name"], users: ["1:id"]}
     cascading: []
     neighbours: {}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 8]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 8]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &11 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &23
-        - &11 {slot: A, statement: &1 {Sql: [[SELECT sum(n) FROM counters, []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [sum], first: ["0"], count: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &12 {slot: A, statement: &39 {Sql: [[UPDATE counters SET n = n + 1 WHERE id = $1 RETURNING n, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &4 {Written: {matched: 1, changed: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &13 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &12
+        - &18 {slot: A, statement: &1 {Sql: [[SELECT sum(n) FROM counters, []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [sum], first: ["0"], count: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &19 {slot: A, statement: &32 {Sql: [[UPDATE counters SET n = n + 1 WHERE id = $1 RETURNING n, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &4 {Written: {matched: 1, changed: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &21 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &5 {Rows: {columns: [sum], first: ["1"], count: 1}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &24 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}]
-        trace: &25
-        - &28 [&40 {id: &7 {actor: A, label: 3126390090, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [&50 {id: &14 {actor: A, label: 3825555528, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [{id: &15 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        events: &13 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}]
+        trace: &14
+        - &22 [&35 {id: &7 {actor: A, label: 3126390090, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [&50 {id: &17 {actor: A, label: 3825555528, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [{id: &25 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: &6 {actor: B, label: 3126390090, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: {actor: B, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         reached: 0
         exchanges: []
-        endings: &26 {A: &9 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &8 {has_succeeded: false, exit: {Code: 1}, stdout: "", stderr: "limit reached\n"}}
+        endings: &15 {A: &9 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &8 {has_succeeded: false, exit: {Code: 1}, stdout: "", stderr: "limit reached\n"}}
         logs: {}
         state:
-          clock: {start: 1798582199.9035358, length: 2.6583898067474365}
-          changes: &16 [&29 {table: &2 {name: counters, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.counters, is_view: false}, row: ["1", "0"], count: -1}, &30 {table: *2, row: ["1", "1"], count: 1}]
+          clock: {start: 1798744655.2515972, length: 5.848422288894653}
+          changes: &16 [&26 {table: &2 {name: counters, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}], quoted: public.counters, is_view: false}, row: ["1", "0"], count: -1}, &27 {table: *2, row: ["1", "1"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &10 [12340, 21540, 23628, 24984, 35135, 35951, 36631, 38587, 39239, 39583, 42183, 42479, 42555, 42735, 43345, 44487, 45443, 45571, 45657, 45871, 45933, 46719]
+          ports: &10 [14371, 17025, 19432, 22836, 33697, 33915, 34945, 35841, 36919, 37279, 37917, 38773, 40143, 40417, 41285, 42053, 43043, 43455, 43671, 44253, 44667, 46643]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &56 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &64
-        - &17 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &18 {slot: B, statement: &27 {Sql: [[UPDATE counters SET n = n + 1 WHERE id = $1 RETURNING n, ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &19 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &57
+        - &31 {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &33 {slot: B, statement: &20 {Sql: [[UPDATE counters SET n = n + 1 WHERE id = $1 RETURNING n, ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &34 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[ROLLBACK, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &65 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}]
-        trace: &66
+        events: &58 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}]
+        trace: &59
         - &55 [{id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [{id: &20 {actor: B, label: 3825555528, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [{id: &21 {actor: B, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: &23 {actor: B, label: 3825555528, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [{id: &24 {actor: B, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: *7, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: {actor: A, label: 2093668477, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         reached: 0
         exchanges: []
-        endings: &67 {A: *8, B: *9}
+        endings: &60 {A: *8, B: *9}
         logs: {}
         state:
-          clock: {start: 1798582202.6050954, length: 2.086740732192993}
-          changes: &22 [&31 {table: *2, row: ["2", "0"], count: -1}, &32 {table: *2, row: ["2", "1"], count: 1}]
+          clock: {start: 1798744661.162337, length: 6.004077196121216}
+          changes: &61 [&28 {table: *2, row: ["2", "0"], count: -1}, &29 {table: *2, row: ["2", "1"], count: 1}]
           calls: []
           violation: null
           keys: []
@@ -74,61 +79,17 @@ Checked:
           ports: *10
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *11
         fault: null
-        steps: &56
-        - *11
-        - *12
-        - *13
-        events: &57 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
-        trace: &58 [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *15, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
+        steps: *12
+        events: *13
+        trace: *14
         reached: 0
         exchanges: []
-        endings: &59 {A: *9}
+        endings: *15
         logs: {}
         state:
-          clock: {start: 1798582204.7139297, length: 1.512568712234497}
-          changes: *16
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *10
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &60
-        - *17
-        - *18
-        - *19
-        events: &61 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
-        trace: &62 [[{id: *6, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *20, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: []
-        endings: &63 {B: *9}
-        logs: {}
-        state:
-          clock: {start: 1798582206.2452948, length: 1.9806342124938965}
-          changes: *22
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *10
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *23
-        events: *24
-        trace: *25
-        reached: 0
-        exchanges: []
-        endings: *26
-        logs: {}
-        state:
-          clock: {start: 1798582208.2420232, length: 3.287611484527588}
+          clock: {start: 1798744649.432822, length: 5.732927322387695}
           changes: *16
           calls: []
           violation: null
@@ -140,17 +101,17 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *11
           fault: null
-          steps: *23
-          events: *24
-          trace: *25
+          steps: *12
+          events: *13
+          trace: *14
           reached: 0
           exchanges: []
-          endings: *26
+          endings: *15
           logs: {}
           state:
-            clock: {start: 1798582213.3031707, length: 2.7813494205474854}
+            clock: {start: 1798744671.4531438, length: 6.267606496810913}
             changes: *16
             calls: []
             violation: null
@@ -161,34 +122,34 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &33 {order: [A, B], pauses: [*14]}
+            plan: &30 {order: [A, B], pauses: [*17], swaps_workers: false}
             fault: null
-            steps: &34
-            - *11
-            - *12
+            steps:
+            - *18
+            - *19
             - {slot: B, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *27, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *20, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *13
-            events: &35 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
-            trace: &36
-            - *28
-            - [&41 {id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &42 [&52 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - &43 [&53 {id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [&44 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - &45 [&54 {id: *15, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - *21
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
+            trace:
+            - *22
+            - [&36 {id: *6, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &37 [&52 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &38 [&53 {id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&39 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &40 [&54 {id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: []
-            endings: &37 {A: *9, B: *9}
+            endings: &41 {A: *9, B: *9}
             logs: {}
             state:
-              clock: {start: 1798582211.5652726, length: 1.727609395980835}
-              changes: &38
+              clock: {start: 1798744667.245216, length: 4.15546178817749}
+              changes: &42
+              - *26
+              - *27
+              - *28
               - *29
-              - *30
-              - *31
-              - *32
               calls: []
               violation: null
               keys: []
@@ -198,18 +159,30 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *33
+          - plan: *30
             fault: null
-            steps: *34
-            events: *35
-            trace: *36
+            steps: &43
+            - *31
+            - &46 {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &47 {slot: A, statement: *32, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *33
+            - *34
+            - &48 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: &44 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 5}, {Ended: A}]
+            trace: &45
+            - &49 [*35, 1]
+            - &51 [*36, 0]
+            - *37
+            - *38
+            - [*39, 2]
+            - *40
             reached: 1
             exchanges: []
-            endings: *37
+            endings: *41
             logs: {}
             state:
-              clock: {start: 1798582216.1044803, length: 2.1473538875579834}
-              changes: *38
+              clock: {start: 1798744677.7704031, length: 4.2443718910217285}
+              changes: *42
               calls: []
               violation: null
               keys: []
@@ -217,30 +190,18 @@ Checked:
               ports: *10
               delay_queues: []
               has_unread_keys: false
-          - plan: *33
+          - plan: *30
             fault: null
-            steps:
-            - *17
-            - &46 {slot: A, statement: *1, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &47 {slot: A, statement: *39, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *18
-            - *19
-            - &48 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 5}, {Ended: A}]
-            trace:
-            - &49 [*40, 1]
-            - &51 [*41, 0]
-            - *42
-            - *43
-            - [*44, 2]
-            - *45
+            steps: *43
+            events: *44
+            trace: *45
             reached: 1
             exchanges: []
-            endings: *37
+            endings: *41
             logs: {}
             state:
-              clock: {start: 1798582218.2804816, length: 2.8298113346099854}
-              changes: *38
+              clock: {start: 1798744682.0439203, length: 4.216659069061279}
+              changes: *42
               calls: []
               violation: null
               keys: []
@@ -251,17 +212,18 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *7, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*15]}
+            plan: {order: [A, B], pauses: [*25], swaps_workers: false}
             fault: null
             steps:
-            - *17
+            - *31
             - *46
             - *47
             - *48
-            - *18
-            - *19
+            - *33
+            - *34
             events: [{Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 3}, {Ended: A}]
             trace:
             - *49
@@ -272,11 +234,11 @@ Checked:
             - [*54, 3]
             reached: 1
             exchanges: []
-            endings: *37
+            endings: *41
             logs: {}
             state:
-              clock: {start: 1798582221.1329153, length: 2.9016103744506836}
-              changes: *38
+              clock: {start: 1798744686.3105285, length: 3.9360203742980957}
+              changes: *42
               calls: []
               violation: null
               keys: []
@@ -291,30 +253,30 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*20]}
+            plan: {order: [B, A], pauses: [*23], swaps_workers: false}
             fault: null
             steps:
-            - *17
-            - *18
+            - *31
+            - *33
             - *46
             - *47
             - *48
-            - *19
+            - *34
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
             trace:
             - *55
             - [{id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *15, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *20, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - [{id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *23, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
             exchanges: []
-            endings: *37
+            endings: *41
             logs: {}
             state:
-              clock: {start: 1798582224.0809875, length: 2.122039556503296}
-              changes: *38
+              clock: {start: 1798744690.3330142, length: 4.09583044052124}
+              changes: *42
               calls: []
               violation: null
               keys: []
@@ -328,58 +290,18 @@ Checked:
           has_late_job: false
           count: 2
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: *56
           fault: null
-          steps: *56
-          events: *57
-          trace: *58
+          steps: *57
+          events: *58
+          trace: *59
           reached: 0
           exchanges: []
-          endings: *59
+          endings: *60
           logs: {}
           state:
-            clock: {start: 1798582237.739388, length: 2.37624454498291}
-            changes: *16
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *10
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps: *60
-          events: *61
-          trace: *62
-          reached: 0
-          exchanges: []
-          endings: *63
-          logs: {}
-          state:
-            clock: {start: 1798582240.146064, length: 2.44144868850708}
-            changes: *22
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *10
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps: *64
-          events: *65
-          trace: *66
-          reached: 0
-          exchanges: []
-          endings: *67
-          logs: {}
-          state:
-            clock: {start: 1798582242.6128426, length: 4.5811357498168945}
-            changes: *22
+            clock: {start: 1798744712.6188128, length: 5.260878086090088}
+            changes: *61
             calls: []
             violation: null
             keys: []
@@ -393,8 +315,11 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 3126390090, occurrence: 0}, [&68 {file: kinds.py, line: 41, function: one, is_package: false}, &70 {file: kinds.py, line: 242, function: write_skew, is_package: false}, &69 {file: kinds.py, line: 252, function: null, is_package: false}]], [{actor: A, label: 3825555528, occurrence: 0}, [*68, &71 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 244, function: write_skew, is_package: false}, *69]]]
-          naming_table: [[3126390090, *70], [3825555528, *71]]
+          traces:
+          - [*7, [&62 {file: kinds.py, line: 41, function: one, is_package: false}, &64 {file: kinds.py, line: 242, function: write_skew, is_package: false}, &63 {file: kinds.py, line: 252, function: null, is_package: false}]]
+          - [*17, [*62, &65 {file: kinds.py, line: 46, function: count, is_package: false}, {file: kinds.py, line: 244, function: write_skew, is_package: false}, *63]]
+          naming_table: [[3126390090, *64], [3825555528, *65]]
         fix: {Tried: [Serializable, {Verified: {schedules: 4, errors: [Serialization]}}]}
   unchecked: []
+  independent: []
   aborted: null

@@ -1,44 +1,49 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [counters, events, jobs, lines, meta, orders, plans, seats, tags, users]
     indirect: [bump, one_seat]
     routines: [bump, one_seat]
     committing: [bump]
     compound: []
+    notifying: []
     triggered: [seats]
     deferred: {}
+    unique: {counters: ["1:id"], events: ["1:id"], jobs: ["1:id"], lines: ["1:id"], meta: ["1:name"], orders: ["1:id"], plans: ["1:id"], tags: ["1:name"], users: ["1:id"]}
     cascading: []
     neighbours: {}
     is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [1, 6]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 8]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &14 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'50f46f61d12c489aba18ade57d5350a9'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'7f81019c70e24b9fa4c5dc9879fc24e7'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: &2 {Sql: [[SELECT max(id) FROM orders, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["103"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["103", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'643d82ab8a8c491b9321791af7357476'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'47140546691c40ff9ab74a4f782611c5'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["104"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["104", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &14 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &15
-        - [&16 {id: &10 {actor: A, label: 1009233109, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [&17 {id: &11 {actor: A, label: 14194418, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [{id: &12 {actor: A, label: 3036781581, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [{id: &7 {actor: B, label: 1009233109, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
-        - [{id: &8 {actor: B, label: 14194418, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: &9 {actor: B, label: 3036781581, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        events: &15 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &16
+        - &17 [&22 {id: &10 {actor: A, label: 1009233109, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &18 [&23 {id: &11 {actor: A, label: 14194418, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [&24 {id: &12 {actor: A, label: 3036781581, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&25 {id: &7 {actor: B, label: 1009233109, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - &26 [{id: &8 {actor: B, label: 14194418, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &27 [{id: &9 {actor: B, label: 3036781581, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
         exchanges: []
         endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 103\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 104\n", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798582651.919277, length: 2.3108069896698}
+          clock: {start: 1798746356.8841596, length: 4.068140983581543}
           changes:
           - table: &3
               name: lines
@@ -55,41 +60,41 @@ Checked:
               columns: [*4, *5, {name: token, is_key: false, data_type: "", is_generated: false}]
               quoted: public.orders
               is_view: false
-            row: ["103", "1", "50f46f61d12c489aba18ade57d5350a9"]
+            row: ["103", "1", "7f81019c70e24b9fa4c5dc9879fc24e7"]
             count: 1
           - table: *6
-            row: ["104", "2", "643d82ab8a8c491b9321791af7357476"]
+            row: ["104", "2", "47140546691c40ff9ab74a4f782611c5"]
             count: 1
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &13 [12931, 12952, 17918, 18241, 32943, 33827, 33905, 33969, 34007, 34037, 35891, 36705, 37663, 38783, 39979, 40973, 41715, 41977, 42347, 42509, 45629, 46391]
+          ports: &13 [15136, 22241, 28038, 28677, 32909, 33797, 34697, 36723, 36939, 37385, 37595, 37841, 38395, 39691, 39791, 40549, 40991, 42007, 42751, 43403, 43943, 46429]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &19 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'6af690951ab7447a808687c8103b4089'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'b556f4ef58e74750870852f41cb6f8d3'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["105"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["105", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'672318c73cdf46cc85b3fdf4f7d120ed'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'dc99c3e1f6f0480d98e579eb98373215'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["106"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["106", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &20 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace: &21
-        - &18 [&22 {id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &19 [&23 {id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [&24 {id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&25 {id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 3]
-        - &26 [{id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &27 [{id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &50 [&30 {id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &51 [&31 {id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - [&32 {id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&33 {id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - &34 [{id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &35 [{id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
         exchanges: []
         endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 106\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 105\n", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798582654.2562716, length: 2.5777947902679443}
+          clock: {start: 1798746360.9998531, length: 6.040874242782593}
           changes:
           - table: *3
             row: ["5", "105", "2"]
@@ -98,10 +103,10 @@ Checked:
             row: ["6", "106", "1"]
             count: 1
           - table: *6
-            row: ["105", "2", "6af690951ab7447a808687c8103b4089"]
+            row: ["105", "2", b556f4ef58e74750870852f41cb6f8d3]
             count: 1
           - table: *6
-            row: ["106", "1", "672318c73cdf46cc85b3fdf4f7d120ed"]
+            row: ["106", "1", dc99c3e1f6f0480d98e579eb98373215]
             count: 1
           calls: []
           violation: null
@@ -110,91 +115,35 @@ Checked:
           ports: *13
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *14
         fault: null
         steps:
-        - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'6e02ad4494b044148c54835ad520df03'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["107"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["107", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
-        trace: [[{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
+        - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'ca65d94a1ab94d3999b9819ba0ff59eb'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["1"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["1", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'a2bcdf34476c485d8a60028b971c68a0'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["2"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["2", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: *15
+        trace: *16
         reached: 0
         exchanges: []
-        endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 107\n", stderr: ""}}
+        endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 1\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 2\n", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798582656.8515012, length: 1.5068104267120361}
+          clock: {start: 1798746351.618311, length: 5.231820106506348}
           changes:
           - table: *3
-            row: ["7", "107", "1"]
-            count: 1
-          - table: *6
-            row: ["107", "1", "6e02ad4494b044148c54835ad520df03"]
-            count: 1
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *13
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'511675f54957414ba96781f3839bf746'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["108"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["108", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
-        trace: [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: []
-        endings: {B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 108\n", stderr: ""}}
-        logs: {}
-        state:
-          clock: {start: 1798582658.3807573, length: 1.4524168968200684}
-          changes:
-          - table: *3
-            row: ["8", "108", "2"]
-            count: 1
-          - table: *6
-            row: ["108", "2", "511675f54957414ba96781f3839bf746"]
-            count: 1
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *13
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps:
-        - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'9d956966efc84d429bd8f5174fe249a8'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["109"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["109", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'e19170ccb87d478999f60a701e37a525'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["110"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["110", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: *14
-        trace: *15
-        reached: 0
-        exchanges: []
-        endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 109\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 110\n", stderr: ""}}
-        logs: {}
-        state:
-          clock: {start: 1798582659.8597934, length: 2.2429306507110596}
-          changes:
-          - table: *3
-            row: ["10", "110", "2"]
+            row: ["1", "1", "1"]
             count: 1
           - table: *3
-            row: ["9", "109", "1"]
+            row: ["2", "2", "2"]
             count: 1
           - table: *6
-            row: ["109", "1", "9d956966efc84d429bd8f5174fe249a8"]
+            row: ["1", "1", ca65d94a1ab94d3999b9819ba0ff59eb]
             count: 1
           - table: *6
-            row: ["110", "2", e19170ccb87d478999f60a701e37a525]
+            row: ["2", "2", a2bcdf34476c485d8a60028b971c68a0]
             count: 1
           calls: []
           violation: null
@@ -207,41 +156,41 @@ Checked:
       entries:
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*12]}
+            plan: {order: [A, B], pauses: [*12], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'2259811dcc584d1eb14868f445a52003'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'a9b4393fbf2146c59762fecd0bac5bbc'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["111"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["111", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["112"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["112", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 3}, {Ended: A}]
+            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'98b1381e069444b88a0e74caa6cd0f64'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["107"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["107", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'145668449d4e4a47b27ad3604ac8d440'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["108"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["108", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 2}, {Ended: A}]
             trace:
-            - &29 [*16, 1]
-            - [*17, 2]
-            - &30 [{id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 0]
-            - [&31 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [&32 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [&33 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - *17
+            - *18
+            - [&37 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&38 {id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&39 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&40 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             reached: 1
             exchanges: []
-            endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 111\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 112\n", stderr: ""}}
+            endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 107\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 108\n", stderr: ""}}
             logs: {}
             state:
-              clock: {start: 1798582663.1675706, length: 2.0011372566223145}
+              clock: {start: 1798746368.232892, length: 2.0252976417541504}
               changes:
               - table: *3
-                row: ["11", "112", "2"]
+                row: ["7", "108", "2"]
                 count: 1
               - table: *3
-                row: ["12", "111", "1"]
+                row: ["8", "107", "1"]
                 count: 1
               - table: *6
-                row: ["111", "1", a9b4393fbf2146c59762fecd0bac5bbc]
+                row: ["107", "1", "98b1381e069444b88a0e74caa6cd0f64"]
                 count: 1
               - table: *6
-                row: ["112", "2", "2259811dcc584d1eb14868f445a52003"]
+                row: ["108", "2", "145668449d4e4a47b27ad3604ac8d440"]
                 count: 1
               calls: []
               violation: null
@@ -255,43 +204,321 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - Reference:
+          plan: *19
+          fault: null
+          steps:
+          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'fabc57ff8ec9411895b666914f7b28b1'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["111"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["111", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'beada8497ea24a32a980b9d3aade3df4'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["112"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["112", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *20
+          trace: *21
+          reached: 0
+          exchanges: []
+          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 112\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 111\n", stderr: ""}}
+          logs: {}
+          state:
+            clock: {start: 1798746372.7531943, length: 2.8782684803009033}
+            changes:
+            - table: *3
+              row: ["11", "111", "2"]
+              count: 1
+            - table: *3
+              row: ["12", "112", "1"]
+              count: 1
+            - table: *6
+              row: ["111", "2", fabc57ff8ec9411895b666914f7b28b1]
+              count: 1
+            - table: *6
+              row: ["112", "1", beada8497ea24a32a980b9d3aade3df4]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *14
+          fault: null
+          steps:
+          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'f64a3fa3c53543d7a6f7a3b89c70bc4c'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["113"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["113", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'7c4a4621341a4bcbae3d6970c8c7791c'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["114"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["114", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *15
+          trace: *16
+          reached: 0
+          exchanges: []
+          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 113\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 114\n", stderr: ""}}
+          logs: {}
+          state:
+            clock: {start: 1798746375.7310343, length: 2.954817295074463}
+            changes:
+            - table: *3
+              row: ["13", "113", "1"]
+              count: 1
+            - table: *3
+              row: ["14", "114", "2"]
+              count: 1
+            - table: *6
+              row: ["113", "1", f64a3fa3c53543d7a6f7a3b89c70bc4c]
+              count: 1
+            - table: *6
+              row: ["114", "2", "7c4a4621341a4bcbae3d6970c8c7791c"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *19
+          fault: null
+          steps:
+          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'5849166704104b7abe7e4394af7cd165'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["115"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["115", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'92b7628bd60f43cf925b6d10d291b47a'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["116"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["116", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *20
+          trace: *21
+          reached: 0
+          exchanges: []
+          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 116\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 115\n", stderr: ""}}
+          logs: {}
+          state:
+            clock: {start: 1798746378.7172174, length: 4.026876211166382}
+            changes:
+            - table: *3
+              row: ["15", "115", "2"]
+              count: 1
+            - table: *3
+              row: ["16", "116", "1"]
+              count: 1
+            - table: *6
+              row: ["115", "2", "5849166704104b7abe7e4394af7cd165"]
+              count: 1
+            - table: *6
+              row: ["116", "1", "92b7628bd60f43cf925b6d10d291b47a"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *14
+          fault: null
+          steps:
+          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'470bb51ff6e94e449d1b6e695c02e614'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'9a5d13cd9b4741f88a76bd97186bb174'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["117"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["117", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["118"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["118", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: &28 [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+          trace: &29
+          - &44 [*22, 1]
+          - [*23, 2]
+          - [*24, 3]
+          - [*25, 0]
+          - *26
+          - *27
+          reached: 0
+          exchanges: []
+          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 117\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 118\n", stderr: ""}}
+          logs: {}
+          state:
+            clock: {start: 1798746382.8263426, length: 2.7421483993530273}
+            changes:
+            - table: *3
+              row: ["17", "117", "1"]
+              count: 1
+            - table: *3
+              row: ["18", "118", "2"]
+              count: 1
+            - table: *6
+              row: ["117", "1", "9a5d13cd9b4741f88a76bd97186bb174"]
+              count: 1
+            - table: *6
+              row: ["118", "2", "470bb51ff6e94e449d1b6e695c02e614"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *14
+          fault: null
+          steps:
+          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'ded71abb14d54e6b91198290d584cf92'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["119"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["119", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'655bd4c62f4b45059f41c10ca4bd73d8'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["120"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["120", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *15
+          trace: *16
+          reached: 0
+          exchanges: []
+          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 119\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 120\n", stderr: ""}}
+          logs: {}
+          state:
+            clock: {start: 1798746385.639151, length: 4.19073224067688}
+            changes:
+            - table: *3
+              row: ["19", "119", "1"]
+              count: 1
+            - table: *3
+              row: ["20", "120", "2"]
+              count: 1
+            - table: *6
+              row: ["119", "1", ded71abb14d54e6b91198290d584cf92]
+              count: 1
+            - table: *6
+              row: ["120", "2", "655bd4c62f4b45059f41c10ca4bd73d8"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *14
+          fault: null
+          steps:
+          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'90076e52d75f45d3aff217cc260fa57d'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'ffb5b749443c4166adf912ca45db4cd8'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["121"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["121", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["122"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["122", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: *28
+          trace: *29
+          reached: 0
+          exchanges: []
+          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 121\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 122\n", stderr: ""}}
+          logs: {}
+          state:
+            clock: {start: 1798746389.8739347, length: 3.7257604598999023}
+            changes:
+            - table: *3
+              row: ["21", "121", "1"]
+              count: 1
+            - table: *3
+              row: ["22", "122", "2"]
+              count: 1
+            - table: *6
+              row: ["121", "1", ffb5b749443c4166adf912ca45db4cd8]
+              count: 1
+            - table: *6
+              row: ["122", "2", "90076e52d75f45d3aff217cc260fa57d"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *19
+          fault: null
+          steps:
+          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'ef86503f852044a9ba14e5b53ff77a98'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'05eb1885617241a794d6eb9def54217c'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["123"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["123", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["124"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["124", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+          trace:
+          - [*30, 1]
+          - [*31, 2]
+          - [*32, 3]
+          - [*33, 0]
+          - *34
+          - *35
+          reached: 0
+          exchanges: []
+          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 124\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 123\n", stderr: ""}}
+          logs: {}
+          state:
+            clock: {start: 1798746393.654459, length: 2.7619242668151855}
+            changes:
+            - table: *3
+              row: ["23", "123", "2"]
+              count: 1
+            - table: *3
+              row: ["24", "124", "1"]
+              count: 1
+            - table: *6
+              row: ["123", "2", "05eb1885617241a794d6eb9def54217c"]
+              count: 1
+            - table: *6
+              row: ["124", "1", ef86503f852044a9ba14e5b53ff77a98]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*9]}
+            plan: &42 {order: [A, B], pauses: [*11], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'34b99adfe07f4aed945983ce7287291d'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["113"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["113", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'c156c871ef2347a488962cf9eb639ac2'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["114"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["114", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 2}, {Ended: B}]
+            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'ec5b69aa95b34ac1ad1ad7686299cbc8'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &36 {Rows: {columns: [max], first: ["110"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'5560b6fbef454a34a3d54213174f868b'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *36, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["110", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["110", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
             trace:
-            - *18
-            - *19
-            - [{id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *9, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - *17
+            - [*37, 2]
+            - &45 [*38, 3]
+            - &46 [*39, 4]
+            - [&47 {id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &48 [*40, 5]
             reached: 1
             exchanges: []
-            endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 114\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 113\n", stderr: ""}}
+            endings: {A: &41 {has_succeeded: true, exit: {Code: 0}, stdout: "order 110\n", stderr: ""}, B: *41}
             logs: {}
             state:
-              clock: {start: 1798582665.1973805, length: 1.7634544372558594}
+              clock: {start: 1798746370.2892685, length: 2.4373083114624023}
               changes:
               - table: *3
-                row: ["13", "114", "1"]
+                row: ["10", "110", "1"]
                 count: 1
               - table: *3
-                row: ["14", "113", "2"]
+                row: ["9", "110", "2"]
                 count: 1
               - table: *6
-                row: ["113", "2", "34b99adfe07f4aed945983ce7287291d"]
+                row: ["109", "1", ec5b69aa95b34ac1ad1ad7686299cbc8]
                 count: 1
               - table: *6
-                row: ["114", "1", c156c871ef2347a488962cf9eb639ac2]
+                row: ["110", "2", "5560b6fbef454a34a3d54213174f868b"]
                 count: 1
               calls: []
               violation: null
@@ -301,319 +528,91 @@ Checked:
               delay_queues: []
               has_unread_keys: false
           number: 2
-          replays: []
+          replays:
+          - plan: *42
+            fault: null
+            steps:
+            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'e5427baad863482a97a352f67af71549'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'a58c5089db0447309d4549fdc2001ff8'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &43 {Rows: {columns: [max], first: ["126"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *43, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["126", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["126", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 5}, {Ended: A}]
+            trace:
+            - *44
+            - [*37, 0]
+            - *45
+            - *46
+            - [*47, 2]
+            - *48
+            reached: 1
+            exchanges: []
+            endings: {A: &49 {has_succeeded: true, exit: {Code: 0}, stdout: "order 126\n", stderr: ""}, B: *49}
+            logs: {}
+            state:
+              clock: {start: 1798746396.4637592, length: 2.597047805786133}
+              changes:
+              - table: *3
+                row: ["25", "126", "2"]
+                count: 1
+              - table: *3
+                row: ["26", "126", "1"]
+                count: 1
+              - table: *6
+                row: ["125", "1", a58c5089db0447309d4549fdc2001ff8]
+                count: 1
+              - table: *6
+                row: ["126", "2", e5427baad863482a97a352f67af71549]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *13
+              delay_queues: []
+              has_unread_keys: false
           controls: []
           has_late_job: false
           count: 1
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'eafc35fa5e5146489bd0b55ae3afc64d'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["117"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["117", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'f7cffa344e6a40d7b424aace397cd9fa'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["118"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["118", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *20
-          trace: *21
-          reached: 0
-          exchanges: []
-          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 118\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 117\n", stderr: ""}}
-          logs: {}
-          state:
-            clock: {start: 1798582668.9506462, length: 3.2518703937530518}
-            changes:
-            - table: *3
-              row: ["17", "117", "2"]
-              count: 1
-            - table: *3
-              row: ["18", "118", "1"]
-              count: 1
-            - table: *6
-              row: ["117", "2", eafc35fa5e5146489bd0b55ae3afc64d]
-              count: 1
-            - table: *6
-              row: ["118", "1", f7cffa344e6a40d7b424aace397cd9fa]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'cef51c11c4824cd28a0b01fbe2956e31'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["119"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["119", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'a895465a43ec489986f4fe68369fb8c9'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["120"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["120", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *14
-          trace: *15
-          reached: 0
-          exchanges: []
-          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 119\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 120\n", stderr: ""}}
-          logs: {}
-          state:
-            clock: {start: 1798582672.23713, length: 2.3297154903411865}
-            changes:
-            - table: *3
-              row: ["19", "119", "1"]
-              count: 1
-            - table: *3
-              row: ["20", "120", "2"]
-              count: 1
-            - table: *6
-              row: ["119", "1", cef51c11c4824cd28a0b01fbe2956e31]
-              count: 1
-            - table: *6
-              row: ["120", "2", a895465a43ec489986f4fe68369fb8c9]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'d53104ac8c894665873b56343af10b64'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["121"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["121", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'6af2a4e0b8d94a73843ad0e4b3078f48'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["122"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["122", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *20
-          trace: *21
-          reached: 0
-          exchanges: []
-          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 122\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 121\n", stderr: ""}}
-          logs: {}
-          state:
-            clock: {start: 1798582674.5881217, length: 2.240288496017456}
-            changes:
-            - table: *3
-              row: ["21", "121", "2"]
-              count: 1
-            - table: *3
-              row: ["22", "122", "1"]
-              count: 1
-            - table: *6
-              row: ["121", "2", d53104ac8c894665873b56343af10b64]
-              count: 1
-            - table: *6
-              row: ["122", "1", "6af2a4e0b8d94a73843ad0e4b3078f48"]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'35aef338d90b4e77b38b5791fb93581a'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["123"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["123", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'0202815f00a749c89ebd458a2c8705c2'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["124"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["124", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *14
-          trace: *15
-          reached: 0
-          exchanges: []
-          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 123\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 124\n", stderr: ""}}
-          logs: {}
-          state:
-            clock: {start: 1798582676.939825, length: 1.4158365726470947}
-            changes:
-            - table: *3
-              row: ["23", "123", "1"]
-              count: 1
-            - table: *3
-              row: ["24", "124", "2"]
-              count: 1
-            - table: *6
-              row: ["123", "1", "35aef338d90b4e77b38b5791fb93581a"]
-              count: 1
-            - table: *6
-              row: ["124", "2", "0202815f00a749c89ebd458a2c8705c2"]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'f12708a4cd804ca2ac1fef4023da87e8'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["125"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["125", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'16fc426c47c8423bbc0847ea2ab52e40'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["126"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["126", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *14
-          trace: *15
-          reached: 0
-          exchanges: []
-          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 125\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 126\n", stderr: ""}}
-          logs: {}
-          state:
-            clock: {start: 1798582678.3786838, length: 3.6656925678253174}
-            changes:
-            - table: *3
-              row: ["25", "125", "1"]
-              count: 1
-            - table: *3
-              row: ["26", "126", "2"]
-              count: 1
-            - table: *6
-              row: ["125", "1", f12708a4cd804ca2ac1fef4023da87e8]
-              count: 1
-            - table: *6
-              row: ["126", "2", "16fc426c47c8423bbc0847ea2ab52e40"]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'34f862a7e6b04d4995c63b59023a3a5b'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["127"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["127", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'fd4c37a74de94b7f98a703508ea10e09'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["128"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["128", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: *14
-          trace: *15
-          reached: 0
-          exchanges: []
-          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 127\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 128\n", stderr: ""}}
-          logs: {}
-          state:
-            clock: {start: 1798582682.0615869, length: 1.6870267391204834}
-            changes:
-            - table: *3
-              row: ["27", "127", "1"]
-              count: 1
-            - table: *3
-              row: ["28", "128", "2"]
-              count: 1
-            - table: *6
-              row: ["127", "1", "34f862a7e6b04d4995c63b59023a3a5b"]
-              count: 1
-            - table: *6
-              row: ["128", "2", fd4c37a74de94b7f98a703508ea10e09]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'e7c9076051b0490eb7ea0dcec14b5c64'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'958c9c90200e46898d73a23245e0e0a0'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["129"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["129", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["130"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["130", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 0}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-          trace:
-          - [*22, 1]
-          - [*23, 2]
-          - [*24, 3]
-          - [*25, 0]
-          - *26
-          - *27
-          reached: 0
-          exchanges: []
-          endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 130\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 129\n", stderr: ""}}
-          logs: {}
-          state:
-            clock: {start: 1798582683.7770462, length: 1.4826457500457764}
-            changes:
-            - table: *3
-              row: ["29", "129", "2"]
-              count: 1
-            - table: *3
-              row: ["30", "130", "1"]
-              count: 1
-            - table: *6
-              row: ["129", "2", "958c9c90200e46898d73a23245e0e0a0"]
-              count: 1
-            - table: *6
-              row: ["130", "1", e7c9076051b0490eb7ea0dcec14b5c64]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
+      - {Window: [[race, 2], {opener: *10, unaffected: []}]}
       - Schedule:
           run:
-            plan: &35 {order: [A, B], pauses: [*11]}
+            plan: {order: [B, A], pauses: [*9], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'a0bf6433c67f42b893ee1d6d4736deff'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'704923e33bd949a1bae2256f852135fa'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &28 {Rows: {columns: [max], first: ["116"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *28, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["116", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["116", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &37 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 2}, {Answered: 5}, {Ended: A}]
-            trace: &38
-            - *29
-            - *30
-            - [*31, 3]
-            - [*32, 4]
-            - [{id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - [*33, 5]
+            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'d35d0b7536764738858559d3d12cc7b2'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [max], first: ["127"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["127", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'c0fd5f3df92e4fa991841419ac954294'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: [max], first: ["128"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["128", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 2}, {Ended: B}]
+            trace:
+            - *50
+            - *51
+            - [&53 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&54 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&55 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&56 {id: *9, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             reached: 1
             exchanges: []
-            endings: {A: &34 {has_succeeded: true, exit: {Code: 0}, stdout: "order 116\n", stderr: ""}, B: *34}
+            endings: {A: {has_succeeded: true, exit: {Code: 0}, stdout: "order 128\n", stderr: ""}, B: {has_succeeded: true, exit: {Code: 0}, stdout: "order 127\n", stderr: ""}}
             logs: {}
             state:
-              clock: {start: 1798582666.980381, length: 1.9381046295166016}
+              clock: {start: 1798746399.3033009, length: 2.8238213062286377}
               changes:
               - table: *3
-                row: ["15", "116", "2"]
+                row: ["27", "128", "1"]
                 count: 1
               - table: *3
-                row: ["16", "116", "1"]
+                row: ["28", "127", "2"]
                 count: 1
               - table: *6
-                row: ["115", "1", "704923e33bd949a1bae2256f852135fa"]
+                row: ["127", "2", d35d0b7536764738858559d3d12cc7b2]
                 count: 1
               - table: *6
-                row: ["116", "2", a0bf6433c67f42b893ee1d6d4736deff]
+                row: ["128", "1", c0fd5f3df92e4fa991841419ac954294]
                 count: 1
               calls: []
               violation: null
@@ -623,36 +622,47 @@ Checked:
               delay_queues: []
               has_unread_keys: false
           number: 3
-          replays:
-          - plan: *35
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*8], swaps_workers: false}
             fault: null
             steps:
-            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'157b3246781948bbb6f1dc2e84647760'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'81667407cf164bf8976aa73e4dc5d057'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &36 {Rows: {columns: [max], first: ["132"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *36, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["132", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["132", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: *37
-            trace: *38
+            - {slot: B, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["2", "'b78c29853a5d4928998a2de625443d9f'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO orders (buyer, token) VALUES ($1, $2) RETURNING id', ["1", "'c2c75775058244efa25b7d616a979caf'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &52 {Rows: {columns: [max], first: ["130"], count: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *52, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["130", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['INSERT INTO lines (order_id, buyer) VALUES ($1, $2)', ["130", "2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            events: [{Answered: 0}, {Paused: 2}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 2}, {Answered: 5}, {Ended: B}]
+            trace:
+            - *50
+            - [*53, 1]
+            - [*54, 3]
+            - [*55, 4]
+            - [{id: *8, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - [*56, 5]
             reached: 1
             exchanges: []
-            endings: {A: &39 {has_succeeded: true, exit: {Code: 0}, stdout: "order 132\n", stderr: ""}, B: *39}
+            endings: {A: &57 {has_succeeded: true, exit: {Code: 0}, stdout: "order 130\n", stderr: ""}, B: *57}
             logs: {}
             state:
-              clock: {start: 1798582685.3518894, length: 1.7204499244689941}
+              clock: {start: 1798746402.1796885, length: 2.734179973602295}
               changes:
               - table: *3
-                row: ["31", "132", "2"]
+                row: ["29", "130", "1"]
                 count: 1
               - table: *3
-                row: ["32", "132", "1"]
+                row: ["30", "130", "2"]
                 count: 1
               - table: *6
-                row: ["131", "1", "81667407cf164bf8976aa73e4dc5d057"]
+                row: ["129", "2", b78c29853a5d4928998a2de625443d9f]
                 count: 1
               - table: *6
-                row: ["132", "2", "157b3246781948bbb6f1dc2e84647760"]
+                row: ["130", "1", c2c75775058244efa25b7d616a979caf]
                 count: 1
               calls: []
               violation: null
@@ -661,19 +671,22 @@ Checked:
               ports: *13
               delay_queues: []
               has_unread_keys: false
+          number: 4
+          replays: []
           controls: []
           has_late_job: false
           count: 1
     follow_ups:
     - - race
-      - 3
+      - 2
       - window_end: SELECT max(id) FROM orders
         sources:
           was_tried: true
           traces:
-          - [{actor: A, label: 14194418, occurrence: 0}, [&40 {file: kinds.py, line: 41, function: one, is_package: false}, &44 {file: kinds.py, line: 70, function: place_order, is_package: false}, &41 {file: kinds.py, line: 76, function: wrong_parent, is_package: false}, &42 {file: kinds.py, line: 252, function: null, is_package: false}]]
-          - [{actor: A, label: 1009233109, occurrence: 0}, [*40, &43 {file: kinds.py, line: 68, function: place_order, is_package: false}, *41, *42]]
-          naming_table: [[1009233109, *43], [1009233109, *41], [14194418, *44], [14194418, *41]]
+          - [*10, [&58 {file: kinds.py, line: 41, function: one, is_package: false}, &61 {file: kinds.py, line: 68, function: place_order, is_package: false}, &59 {file: kinds.py, line: 76, function: wrong_parent, is_package: false}, &60 {file: kinds.py, line: 252, function: null, is_package: false}]]
+          - [*11, [*58, &62 {file: kinds.py, line: 70, function: place_order, is_package: false}, *59, *60]]
+          naming_table: [[1009233109, *61], [1009233109, *59], [14194418, *62], [14194418, *59]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

@@ -1,51 +1,65 @@
 Checked:
-  testbed: {versions: [MariaDB 10.11.14, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [bookings, orders, products, redemptions], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [MariaDB 10.11.14, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [bookings, orders, products, redemptions]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {bookings: ["1:id"], orders: ["1:id"], products: ["1:id"], redemptions: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &18 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &21 {slot: A, statement: &2 {Sql: [['select * from `products` where `products`.`id` = ? limit 1', ["1"]]]}, preamble: [START TRANSACTION], session: {Sql: 1}, stage: Delivered, reply: &8 {Rows: {columns: &3 [id, stock, lock_version, created_at, updated_at], first: ["1", "1", "0", 'NULL', 'NULL'], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &22 {slot: A, statement: &9 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-29 22:19:20'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &23 {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-29 22:19:20'", "'2026-12-29 22:19:20'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &24 {slot: A, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &34 {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: &10 {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', "<time>"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &35 {slot: B, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &36 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &37
-        - &44 [{id: &13 {actor: A, label: 690136467, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &73 [&45 {id: &25 {actor: A, label: 1254462365, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &74 [&46 {id: &26 {actor: A, label: 2276692065, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&47 {id: &14 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&48 {id: &11 {actor: B, label: 690136467, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &49 [{id: &12 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &19 {slot: A, statement: &2 {Sql: [['select * from `products` where `products`.`id` = ? limit 1', ["1"]]]}, preamble: [START TRANSACTION], session: {Sql: 1}, stage: Delivered, reply: &8 {Rows: {columns: &3 [id, stock, lock_version, created_at, updated_at], first: ["1", "1", "0", 'NULL', 'NULL'], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:17'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:17'", "'2026-12-31 19:11:17'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &21 {slot: A, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', "'2026-12-31 19:11:17'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &23 {slot: B, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &24 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &25
+        - &32 [{id: &11 {actor: A, label: 690136467, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &33 [{id: &49 {actor: A, label: 1254462365, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &34 [{id: &55 {actor: A, label: 2276692065, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&35 {id: &12 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&36 {id: &9 {actor: B, label: 690136467, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &37 [{id: &10 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &38 [&27 {slot: A, request: 'GET /save?buyer=1', status: 200, location: null, is_dropped: false, body: []}, {slot: B, request: 'GET /save?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &39 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &26 [&56 {slot: A, request: 'GET /save?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: B, request: 'GET /save?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &27 {A: &14 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &13 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798582760.3815858, length: 0.11875629425048828}
+          clock: {start: 1798744277.3200572, length: 0.44365596771240234}
           changes:
-          - table: &17
+          - table: &15
               name: orders
               columns: [&4 {name: id, is_key: true, data_type: int, is_generated: false}, {name: product_id, is_key: false, data_type: int, is_generated: false}, {name: buyer, is_key: false, data_type: int, is_generated: false}, &5 {name: created_at, is_key: false, data_type: timestamp, is_generated: false}, &6 {name: updated_at, is_key: false, data_type: timestamp, is_generated: false}]
               quoted: "`locklab`.`orders`"
               is_view: false
-            row: ["2", "1", "1", "2026-12-29 22:19:20.000000", "2026-12-29 22:19:20.000000"]
+            row: ["2", "1", "1", "2026-12-31 19:11:17.000000", "2026-12-31 19:11:17.000000"]
             count: 1
-          - &18
-            table: &7
+          - table: &7
               name: products
               columns: [*4, {name: stock, is_key: false, data_type: int, is_generated: false}, {name: lock_version, is_key: false, data_type: int, is_generated: false}, *5, *6]
               quoted: "`locklab`.`products`"
               is_view: false
-            row: ["1", "0", "0", null, "2026-12-29 22:19:20.000000"]
+            row: ["1", "0", "0", null, "2026-12-31 19:11:17.000000"]
             count: 1
-          - &19
+          - &16
             table: *7
             row: ["1", "1", "0", null, null]
             count: -1
@@ -53,433 +67,388 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [20245, 20268, 24660, 25434, 32895, 33865, 33977, 35451, 36511, 36983, 39377, 40013, 40335, 41699, 41909, 42247, 43819, 44543, 45081, 45381, 45435, 46859]
+          ports: &17 [24978, 27257, 27957, 28341, 33077, 33357, 33395, 33779, 34905, 37171, 37293, 38121, 38665, 39467, 39733, 40731, 42143, 42745, 43423, 45813, 45965, 46149]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &39 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
-        - &28 {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-29 22:19:20'", "'2026-12-29 22:19:20'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &29 {slot: B, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &106 {slot: A, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &79 {slot: A, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &107 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace: &108
-        - &81 [&53 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &86 [&54 {id: &30 {actor: B, label: 1254462365, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &87 [&55 {id: &31 {actor: B, label: 2276692065, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&56 {id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&57 {id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &58 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &71 {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: &20 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:18'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-31 19:11:18'", "'2026-12-31 19:11:18'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &74 {slot: B, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: &22 {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', "'2026-12-31 19:11:18'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &73 {slot: A, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &86 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &87
+        - &75 [&40 {id: *9, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &78 [&41 {id: &53 {actor: B, label: 1254462365, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &79 [&42 {id: &54 {actor: B, label: 2276692065, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&43 {id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&44 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &45 [{id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &59 [&32 {slot: B, request: 'GET /save?buyer=2', status: 200, location: null, is_dropped: false, body: []}, {slot: A, request: 'GET /save?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &60 {A: *15, B: *16}
+        exchanges: &88 [&47 {slot: B, request: 'GET /save?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &46 {slot: A, request: 'GET /save?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &48 {A: *13, B: *14}
         logs: {}
         state:
-          clock: {start: 1798582760.536536, length: 0.24288249015808105}
+          clock: {start: 1798744277.8541307, length: 0.6312174797058105}
           changes:
-          - table: *17
-            row: ["3", "1", "2", "2026-12-29 22:19:20.000000", "2026-12-29 22:19:20.000000"]
+          - table: *15
+            row: ["3", "1", "2", "2026-12-31 19:11:18.000000", "2026-12-31 19:11:18.000000"]
             count: 1
-          - *18
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A], pauses: []}
-        fault: null
-        steps:
-        - *21
-        - *22
-        - *23
-        - *24
-        events: &92 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &93 [[{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *25, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *26, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
-        reached: 0
-        exchanges: &94 [*27]
-        endings: &95 {A: *16}
-        logs: {}
-        state:
-          clock: {start: 1798582760.806083, length: 0.10491394996643066}
-          changes:
-          - table: *17
-            row: ["4", "1", "1", "2026-12-29 22:19:20.000000", "2026-12-29 22:19:20.000000"]
-            count: 1
-          - *18
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - *28
-        - {slot: B, statement: &33 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-29 22:19:21'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: &62 {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-29 22:19:21'", "'2026-12-29 22:19:21'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *29
-        events: &100 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &101 [[{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *30, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *31, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
-        reached: 0
-        exchanges: &102 [*32]
-        endings: &103 {B: *16}
-        logs: {}
-        state:
-          clock: {start: 1798582760.939088, length: 0.11505532264709473}
-          changes:
-          - table: *17
-            row: ["5", "1", "2", "2026-12-29 22:19:21.000000", "2026-12-29 22:19:21.000000"]
-            count: 1
-          - &40
+          - &28
             table: *7
-            row: ["1", "0", "0", null, "2026-12-29 22:19:21.000000"]
+            row: ["1", "0", "0", null, "2026-12-31 19:11:18.000000"]
             count: 1
-          - *19
+          - *16
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: *20
+          ports: *17
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
+      - plan: *18
         fault: null
-        steps: &41
+        steps:
+        - *19
+        - &50 {slot: A, statement: *20, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:18'", "'2026-12-31 19:11:18'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *21
-        - &42 {slot: A, statement: *33, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &43 {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-29 22:19:21'", "'2026-12-29 22:19:21'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *24
-        - *34
-        - *35
-        events: *36
-        trace: *37
+        - {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: *22, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *23
+        events: *24
+        trace: *25
         reached: 0
-        exchanges: *38
-        endings: *39
+        exchanges: *26
+        endings: *27
         logs: {}
         state:
-          clock: {start: 1798582761.092671, length: 0.14686250686645508}
+          clock: {start: 1798744278.529765, length: 0.20074772834777832}
           changes:
-          - table: *17
-            row: ["6", "1", "1", "2026-12-29 22:19:21.000000", "2026-12-29 22:19:21.000000"]
+          - table: *15
+            row: ["4", "1", "1", "2026-12-31 19:11:18.000000", "2026-12-31 19:11:18.000000"]
             count: 1
-          - *40
-          - *19
+          - *28
+          - *16
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: *20
+          ports: *17
           delay_queues: []
           has_unread_keys: false
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *18
           fault: null
-          steps: *41
-          events: *36
-          trace: *37
+          steps:
+          - *19
+          - &29 {slot: A, statement: &52 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:19'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &30 {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:19'", "'2026-12-31 19:11:19'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *21
+          - &31 {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', "'2026-12-31 19:11:19'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *23
+          events: *24
+          trace: *25
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *26
+          endings: *27
           logs: {}
           state:
-            clock: {start: 1798582761.51869, length: 0.24958086013793945}
+            clock: {start: 1798744279.3867936, length: 0.3437540531158447}
             changes:
-            - table: *17
-              row: ["9", "1", "1", "2026-12-29 22:19:21.000000", "2026-12-29 22:19:21.000000"]
+            - table: *15
+              row: ["7", "1", "1", "2026-12-31 19:11:19.000000", "2026-12-31 19:11:19.000000"]
               count: 1
-            - *40
-            - *19
+            - &38
+              table: *7
+              row: ["1", "0", "0", null, "2026-12-31 19:11:19.000000"]
+              count: 1
+            - *16
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *20
+            ports: *17
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *18
           fault: null
           steps:
+          - *19
+          - *29
+          - *30
+          - *31
           - *21
+          - *23
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 4}, {Ended: A}, {Answered: 3}, {Answered: 5}, {Ended: B}]
+          trace:
+          - *32
+          - *33
           - *34
-          - *42
-          - *43
-          - *24
-          - *35
-          events: &50 [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
-          trace: &51
-          - *44
-          - [*45, 2]
-          - [*46, 3]
-          - [*47, 4]
-          - [*48, 1]
-          - *49
+          - [*35, 4]
+          - [*36, 3]
+          - *37
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *26
+          endings: *27
           logs: {}
           state:
-            clock: {start: 1798582761.797376, length: 0.14685344696044922}
+            clock: {start: 1798744279.7961495, length: 0.26842546463012695}
             changes:
-            - table: *17
-              row: ["10", "1", "1", "2026-12-29 22:19:21.000000", "2026-12-29 22:19:21.000000"]
+            - table: *15
+              row: ["8", "1", "1", "2026-12-31 19:11:19.000000", "2026-12-31 19:11:19.000000"]
               count: 1
-            - *40
-            - *19
+            - *38
+            - *16
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *20
+            ports: *17
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *18
           fault: null
           steps:
+          - *19
+          - {slot: A, statement: {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:20'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:20'", "'2026-12-31 19:11:20'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *21
-          - {slot: A, statement: {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-29 22:19:22'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-29 22:19:22'", "'2026-12-29 22:19:22'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *24
-          - *34
-          - *35
-          events: *36
-          trace: *37
+          - {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', "'2026-12-31 19:11:20'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *23
+          events: *24
+          trace: *25
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *26
+          endings: *27
           logs: {}
           state:
-            clock: {start: 1798582761.983648, length: 1.3193037509918213}
+            clock: {start: 1798744280.1532075, length: 1.470369815826416}
             changes:
-            - table: *17
-              row: ["11", "1", "1", "2026-12-29 22:19:22.000000", "2026-12-29 22:19:22.000000"]
+            - table: *15
+              row: ["9", "1", "1", "2026-12-31 19:11:20.000000", "2026-12-31 19:11:20.000000"]
               count: 1
             - table: *7
-              row: ["1", "0", "0", null, "2026-12-29 22:19:22.000000"]
+              row: ["1", "0", "0", null, "2026-12-31 19:11:20.000000"]
               count: 1
-            - *19
+            - *16
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *20
+            ports: *17
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *18
           fault: null
           steps:
+          - *19
+          - {slot: A, statement: {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:21'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:21'", "'2026-12-31 19:11:21'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *21
-          - *34
-          - {slot: A, statement: &52 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-29 22:19:23'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &67 {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-29 22:19:23'", "'2026-12-29 22:19:23'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *24
-          - *35
-          events: *50
-          trace: *51
+          - {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', "'2026-12-31 19:11:21'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *23
+          events: *24
+          trace: *25
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *26
+          endings: *27
           logs: {}
           state:
-            clock: {start: 1798582763.3410397, length: 0.1340959072113037}
+            clock: {start: 1798744281.722702, length: 0.25066328048706055}
             changes:
-            - table: *17
-              row: ["12", "1", "1", "2026-12-29 22:19:23.000000", "2026-12-29 22:19:23.000000"]
+            - table: *15
+              row: ["10", "1", "1", "2026-12-31 19:11:21.000000", "2026-12-31 19:11:21.000000"]
               count: 1
-            - &61
-              table: *7
-              row: ["1", "0", "0", null, "2026-12-29 22:19:23.000000"]
+            - table: *7
+              row: ["1", "0", "0", null, "2026-12-31 19:11:21.000000"]
               count: 1
-            - *19
+            - *16
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *20
+            ports: *17
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *39
           fault: null
           steps:
-          - {slot: A, statement: *2, preamble: [START TRANSACTION], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *52, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: &66 {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-29 22:19:23'", "'2026-12-29 22:19:23'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [['COMMIT ', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: *2, preamble: [START TRANSACTION], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', "'2026-12-31 19:11:22'"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &51 {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &59 {slot: B, statement: &58 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:22'", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &60 {slot: B, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-31 19:11:22'", "'2026-12-31 19:11:22'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *23
+          - *21
           events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 0}, {Answered: 5}, {Ended: A}]
           trace:
-          - [*53, 1]
-          - [*54, 2]
-          - [*55, 3]
-          - [*56, 4]
-          - [*57, 0]
-          - *58
+          - [*40, 1]
+          - [*41, 2]
+          - [*42, 3]
+          - [*43, 4]
+          - [*44, 0]
+          - *45
           reached: 0
-          exchanges: *59
-          endings: *60
+          exchanges: [*46, *47]
+          endings: *48
           logs: {}
           state:
-            clock: {start: 1798582763.5046487, length: 0.13846397399902344}
+            clock: {start: 1798744282.0661721, length: 0.3341498374938965}
             changes:
-            - table: *17
-              row: ["13", "1", "2", "2026-12-29 22:19:23.000000", "2026-12-29 22:19:23.000000"]
+            - table: *15
+              row: ["11", "1", "2", "2026-12-31 19:11:22.000000", "2026-12-31 19:11:22.000000"]
               count: 1
-            - *61
-            - *19
+            - &65
+              table: *7
+              row: ["1", "0", "0", null, "2026-12-31 19:11:22.000000"]
+              count: 1
+            - *16
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *20
+            ports: *17
             delay_queues: []
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &63 {order: [A, B], pauses: [*25]}
+            plan: &57 {order: [A, B], pauses: [*49], swaps_workers: false}
             fault: null
             steps:
+            - *19
+            - *50
+            - *51
+            - {slot: B, statement: *52, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-31 19:11:19'", "'2026-12-31 19:11:19'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *23
+            - *30
             - *21
-            - {slot: A, statement: *33, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &64 {Written: {matched: 1, changed: 0}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &65 {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *33, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *62, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *35
-            - *43
-            - *24
-            events: &68 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace: &69
-            - *44
-            - [&75 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&76 {id: *30, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *31, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&77 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            events: &61 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace: &62
+            - *32
+            - [&68 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&69 {id: *53, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *54, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *49, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *55, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&70 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: &70 [*27, *32]
-            endings: &71 {A: *16, B: *16}
+            exchanges: &63 [*56, *47]
+            endings: &64 {A: *14, B: *14}
             logs: {}
             state:
-              clock: {start: 1798582761.2573352, length: 0.23377227783203125}
+              clock: {start: 1798744278.8524172, length: 0.4278872013092041}
               changes:
-              - table: *17
-                row: ["7", "1", "2", "2026-12-29 22:19:21.000000", "2026-12-29 22:19:21.000000"]
+              - table: *15
+                row: ["5", "1", "2", "2026-12-31 19:11:19.000000", "2026-12-31 19:11:19.000000"]
                 count: 1
-              - table: *17
-                row: ["8", "1", "1", "2026-12-29 22:19:21.000000", "2026-12-29 22:19:21.000000"]
+              - table: *15
+                row: ["6", "1", "1", "2026-12-31 19:11:19.000000", "2026-12-31 19:11:19.000000"]
                 count: 1
-              - *40
-              - *19
+              - *28
+              - *16
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *20
+              ports: *17
               delay_queues: []
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *63
+          - plan: *57
             fault: null
             steps:
+            - *19
+            - {slot: A, statement: *58, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &67 {Written: {matched: 1, changed: 0}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *51
+            - *59
+            - *60
+            - *23
+            - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:22'", "'2026-12-31 19:11:22'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *21
-            - {slot: A, statement: *52, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *64, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *65
-            - {slot: B, statement: *52, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *66, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *35
-            - *67
-            - *24
-            events: *68
-            trace: *69
+            events: *61
+            trace: *62
             reached: 1
-            exchanges: *70
-            endings: *71
+            exchanges: *63
+            endings: *64
             logs: {}
             state:
-              clock: {start: 1798582763.7225018, length: 0.25763678550720215}
+              clock: {start: 1798744282.4921374, length: 0.47028160095214844}
               changes:
-              - table: *17
-                row: ["14", "1", "2", "2026-12-29 22:19:23.000000", "2026-12-29 22:19:23.000000"]
+              - table: *15
+                row: ["12", "1", "2", "2026-12-31 19:11:22.000000", "2026-12-31 19:11:22.000000"]
                 count: 1
-              - table: *17
-                row: ["15", "1", "1", "2026-12-29 22:19:23.000000", "2026-12-29 22:19:23.000000"]
+              - table: *15
+                row: ["13", "1", "1", "2026-12-31 19:11:22.000000", "2026-12-31 19:11:22.000000"]
                 count: 1
-              - *61
-              - *19
+              - *65
+              - *16
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *20
+              ports: *17
               delay_queues: []
               has_unread_keys: false
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *11, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*14]}
+            plan: {order: [A, B], pauses: [*12], swaps_workers: false}
             fault: null
             steps:
+            - *19
+            - {slot: A, statement: &66 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:23'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:23'", "'2026-12-31 19:11:23'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *21
-            - {slot: A, statement: &72 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-29 22:19:24'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: &78 {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-29 22:19:24'", "'2026-12-29 22:19:24'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *24
-            - *65
-            - {slot: B, statement: *72, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *64, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: &80 {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-29 22:19:24'", "'2026-12-29 22:19:24'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *35
+            - *51
+            - {slot: B, statement: *66, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *67, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-31 19:11:23'", "'2026-12-31 19:11:23'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *23
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
-            - *44
-            - *73
-            - *74
-            - [*75, 4]
-            - [*76, 5]
-            - [*77, 3]
-            - [{id: *31, position: 1, pauses_before: 1, is_uncontended: true}, 6]
-            - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            - *32
+            - *33
+            - *34
+            - [*68, 4]
+            - [*69, 5]
+            - [*70, 3]
+            - [{id: *54, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [{id: *10, position: 1, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: *70
-            endings: *71
+            exchanges: *63
+            endings: *64
             logs: {}
             state:
-              clock: {start: 1798582764.006771, length: 0.1808156967163086}
+              clock: {start: 1798744283.0853617, length: 0.48567938804626465}
               changes:
-              - table: *17
-                row: ["16", "1", "1", "2026-12-29 22:19:24.000000", "2026-12-29 22:19:24.000000"]
+              - table: *15
+                row: ["14", "1", "1", "2026-12-31 19:11:23.000000", "2026-12-31 19:11:23.000000"]
                 count: 1
-              - table: *17
-                row: ["17", "1", "2", "2026-12-29 22:19:24.000000", "2026-12-29 22:19:24.000000"]
+              - table: *15
+                row: ["15", "1", "2", "2026-12-31 19:11:23.000000", "2026-12-31 19:11:23.000000"]
                 count: 1
-              - &82
-                table: *7
-                row: ["1", "0", "0", null, "2026-12-29 22:19:24.000000"]
+              - table: *7
+                row: ["1", "0", "0", null, "2026-12-31 19:11:23.000000"]
                 count: 1
-              - *19
+              - *16
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *20
+              ports: *17
               delay_queues: []
               has_unread_keys: false
           number: 2
@@ -489,225 +458,171 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*30]}
+            plan: {order: [B, A], pauses: [*53], swaps_workers: false}
             fault: null
             steps:
-            - *28
-            - {slot: B, statement: *72, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *64, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &84 {slot: A, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *71
+            - {slot: B, statement: &72 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:24'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *67, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &77 {slot: A, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *72, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &85 {slot: A, statement: *78, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *79
-            - &83 {slot: B, statement: *80, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *29
+            - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:24'", "'2026-12-31 19:11:24'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *73
+            - &76 {slot: B, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-31 19:11:24'", "'2026-12-31 19:11:24'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *74
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
-            - *81
-            - [&88 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&89 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *30, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *31, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&90 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - *75
+            - [&80 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&81 {id: *49, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *55, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *53, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *54, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&82 {id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: &91 [*32, *27]
-            endings: *71
+            exchanges: &83 [*47, *56]
+            endings: *64
             logs: {}
             state:
-              clock: {start: 1798582764.2080684, length: 0.11986446380615234}
+              clock: {start: 1798744284.238292, length: 0.30191946029663086}
               changes:
-              - table: *17
-                row: ["18", "1", "1", "2026-12-29 22:19:24.000000", "2026-12-29 22:19:24.000000"]
+              - table: *15
+                row: ["18", "1", "1", "2026-12-31 19:11:24.000000", "2026-12-31 19:11:24.000000"]
                 count: 1
-              - table: *17
-                row: ["19", "1", "2", "2026-12-29 22:19:24.000000", "2026-12-29 22:19:24.000000"]
+              - table: *15
+                row: ["19", "1", "2", "2026-12-31 19:11:24.000000", "2026-12-31 19:11:24.000000"]
                 count: 1
-              - *82
-              - *19
+              - table: *7
+                row: ["1", "0", "0", null, "2026-12-31 19:11:24.000000"]
+                count: 1
+              - *16
               calls: []
               violation: null
               keys: []
               expired_keys: []
-              ports: *20
-              delay_queues: []
-              has_unread_keys: false
-          number: 3
-          replays: []
-          controls: []
-          has_late_job: false
-          count: 1
-      - Schedule:
-          run:
-            plan: {order: [B, A], pauses: [*12]}
-            fault: null
-            steps:
-            - *28
-            - {slot: B, statement: *72, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *83
-            - *29
-            - *84
-            - {slot: A, statement: *72, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *64, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *85
-            - *79
-            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace:
-            - *81
-            - *86
-            - *87
-            - [*88, 4]
-            - [*89, 5]
-            - [*90, 3]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: true}, 6]
-            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 7]
-            reached: 1
-            exchanges: *91
-            endings: *71
-            logs: {}
-            state:
-              clock: {start: 1798582764.3467095, length: 0.1795823574066162}
-              changes:
-              - table: *17
-                row: ["20", "1", "2", "2026-12-29 22:19:24.000000", "2026-12-29 22:19:24.000000"]
-                count: 1
-              - table: *17
-                row: ["21", "1", "1", "2026-12-29 22:19:24.000000", "2026-12-29 22:19:24.000000"]
-                count: 1
-              - *82
-              - *19
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *20
+              ports: *17
               delay_queues: []
               has_unread_keys: false
           number: 4
           replays: []
           controls: []
           has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*10], swaps_workers: false}
+            fault: null
+            steps:
+            - *71
+            - {slot: B, statement: *72, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *76
+            - *74
+            - *77
+            - {slot: A, statement: {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:25'", "1"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:25'", "'2026-12-31 19:11:25'"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *73
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace:
+            - *75
+            - *78
+            - *79
+            - [*80, 4]
+            - [*81, 5]
+            - [*82, 3]
+            - [{id: *55, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            reached: 1
+            exchanges: *83
+            endings: *64
+            logs: {}
+            state:
+              clock: {start: 1798744284.6448898, length: 0.5094246864318848}
+              changes:
+              - table: *15
+                row: ["20", "1", "2", "2026-12-31 19:11:24.000000", "2026-12-31 19:11:24.000000"]
+                count: 1
+              - table: *15
+                row: ["21", "1", "1", "2026-12-31 19:11:25.000000", "2026-12-31 19:11:25.000000"]
+                count: 1
+              - table: *7
+                row: ["1", "0", "0", null, "2026-12-31 19:11:25.000000"]
+                count: 1
+              - *16
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *17
+              delay_queues: []
+              has_unread_keys: false
+          number: 5
+          replays: []
+          controls: []
+          has_late_job: false
           count: 2
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: *18
           fault: null
           steps:
+          - *19
+          - {slot: A, statement: &84 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-31 19:11:31'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-31 19:11:31'", "'2026-12-31 19:11:31'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           - *21
-          - &96 {slot: A, statement: &99 {Sql: [['update `products` set `stock` = ?, `products`.`updated_at` = ? where `id` = ?', ["0", "'2026-12-29 22:19:27'", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &97 {slot: A, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "1", "'2026-12-29 22:19:27'", "'2026-12-29 22:19:27'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *24
-          events: *92
-          trace: *93
+          - {slot: B, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: &85 {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', "'2026-12-31 19:11:31'"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *23
+          events: *24
+          trace: *25
           reached: 0
-          exchanges: *94
-          endings: *95
+          exchanges: *26
+          endings: *27
           logs: {}
           state:
-            clock: {start: 1798582767.0226805, length: 0.14731383323669434}
+            clock: {start: 1798744290.9844391, length: 0.3717515468597412}
             changes:
-            - table: *17
-              row: ["32", "1", "1", "2026-12-29 22:19:27.000000", "2026-12-29 22:19:27.000000"]
+            - table: *15
+              row: ["31", "1", "1", "2026-12-31 19:11:31.000000", "2026-12-31 19:11:31.000000"]
               count: 1
-            - &98
+            - &89
               table: *7
-              row: ["1", "0", "0", null, "2026-12-29 22:19:27.000000"]
+              row: ["1", "0", "0", null, "2026-12-31 19:11:31.000000"]
               count: 1
-            - *19
+            - *16
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *20
+            ports: *17
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *39
           fault: null
           steps:
-          - *21
-          - *96
-          - *97
-          - *24
-          - *34
-          - *35
-          events: *36
-          trace: *37
+          - *71
+          - {slot: B, statement: *84, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-31 19:11:31'", "'2026-12-31 19:11:31'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *74
+          - {slot: A, statement: *2, preamble: [START TRANSACTION], session: {Sql: 2}, stage: Delivered, reply: *85, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *73
+          events: *86
+          trace: *87
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *88
+          endings: *48
           logs: {}
           state:
-            clock: {start: 1798582767.2055442, length: 0.24876713752746582}
+            clock: {start: 1798744291.4332645, length: 0.34978771209716797}
             changes:
-            - table: *17
-              row: ["33", "1", "1", "2026-12-29 22:19:27.000000", "2026-12-29 22:19:27.000000"]
+            - table: *15
+              row: ["32", "1", "2", "2026-12-31 19:11:31.000000", "2026-12-31 19:11:31.000000"]
               count: 1
-            - *98
-            - *19
+            - *89
+            - *16
             calls: []
             violation: null
             keys: []
             expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps:
-          - *28
-          - &104 {slot: B, statement: *99, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &105 {slot: B, statement: {Sql: [['insert into `orders` (`product_id`, `buyer`, `updated_at`, `created_at`) values (?, ?, ?, ?)', ["1", "2", "'2026-12-29 22:19:27'", "'2026-12-29 22:19:27'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *29
-          events: *100
-          trace: *101
-          reached: 0
-          exchanges: *102
-          endings: *103
-          logs: {}
-          state:
-            clock: {start: 1798582767.499527, length: 0.1250143051147461}
-            changes:
-            - table: *17
-              row: ["34", "1", "2", "2026-12-29 22:19:27.000000", "2026-12-29 22:19:27.000000"]
-              count: 1
-            - *98
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - *28
-          - *104
-          - *105
-          - *29
-          - *106
-          - *79
-          events: *107
-          trace: *108
-          reached: 0
-          exchanges: *59
-          endings: *60
-          logs: {}
-          state:
-            clock: {start: 1798582767.6589577, length: 0.18421387672424316}
-            changes:
-            - table: *17
-              row: ["35", "1", "2", "2026-12-29 22:19:27.000000", "2026-12-29 22:19:27.000000"]
-              count: 1
-            - *98
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
+            ports: *17
             delay_queues: []
             has_unread_keys: false
     follow_ups:
@@ -716,10 +631,9 @@ Checked:
       - window_end: COMMIT
         sources:
           was_tried: true
-          traces:
-          - [{actor: A, label: 690136467, occurrence: 0}, [&109 {file: eloquent.php, line: 44, function: null, is_package: false}, &110 {file: eloquent.php, line: 43, function: null, is_package: false}, &111 {file: eloquent.php, line: 81, function: null, is_package: false}, *109, *110, *111]]
-          - [{actor: A, label: 1254462365, occurrence: 0}, [&112 {file: eloquent.php, line: 49, function: null, is_package: false}, *110, *111, *112, *110, *111]]
-          naming_table: [&113 [690136467, *109], *113, &114 [1254462365, *112], *114]
+          traces: [[*11, [&92 {file: eloquent.php, line: 44, function: null, is_package: false}, &90 {file: eloquent.php, line: 43, function: save, is_package: false}, &91 {file: eloquent.php, line: 81, function: null, is_package: false}]], [*49, [&93 {file: eloquent.php, line: 49, function: null, is_package: false}, *90, *91]]]
+          naming_table: [[690136467, *92], [1254462365, *93]]
         fix: {Tried: [{ForUpdate: 690136467}, {Verified: {schedules: 6, errors: []}}]}
   unchecked: []
+  independent: []
   aborted: null

@@ -1,41 +1,56 @@
 Checked:
-  testbed: {versions: [MariaDB 10.11.14, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [bookings, orders, products, redemptions], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [MariaDB 10.11.14, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [bookings, orders, products, redemptions]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {bookings: ["1:id"], orders: ["1:id"], products: ["1:id"], redemptions: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &21 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &35
-        - &21 {slot: A, statement: &2 {Sql: [[select * from `products` where `id` = 1 limit 1, []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &8 {Rows: {columns: &3 [id, stock, lock_version, created_at, updated_at], first: ["1", "1", "0", 'NULL', 'NULL'], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &22 {slot: A, statement: &9 {Sql: [[update `products` set `stock` = `stock` - 1 where `id` = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &23 {slot: A, statement: &40 {Sql: [['insert into `orders` (`buyer`, `product_id`) values (1, 1)', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &24 {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &22
+        - &45 {slot: A, statement: &2 {Sql: [[select * from `products` where `id` = 1 limit 1, []]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &8 {Rows: {columns: &3 [id, stock, lock_version, created_at, updated_at], first: ["1", "1", "0", 'NULL', 'NULL'], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &46 {slot: A, statement: &9 {Sql: [[update `products` set `stock` = `stock` - 1 where `id` = 1, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &49 {slot: A, statement: &27 {Sql: [['insert into `orders` (`buyer`, `product_id`) values (1, 1)', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &50 {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &10 {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', 'NULL'], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &54 {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &36 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &37
-        - &66 [&42 {id: &13 {actor: A, label: 1454327657, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &74 [&43 {id: &25 {actor: A, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &75 [&44 {id: &26 {actor: A, label: 2577913282, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&45 {id: &14 {actor: A, label: 2421796029, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&46 {id: &11 {actor: B, label: 1454327657, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &47 [{id: &12 {actor: B, label: 2421796029, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &48 {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &23 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &24
+        - &51 [&30 {id: &13 {actor: A, label: 1454327657, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &66 [&31 {id: &44 {actor: A, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &67 [&32 {id: &54 {actor: A, label: 2577913282, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&33 {id: &14 {actor: A, label: 2421796029, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&34 {id: &11 {actor: B, label: 1454327657, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &35 [{id: &12 {actor: B, label: 2421796029, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &38 [&27 {slot: A, request: 'GET /knex_plain?buyer=1', status: 200, location: null, is_dropped: false, body: []}, &48 {slot: B, request: 'GET /knex_plain?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &39 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &25 [&37 {slot: A, request: 'GET /knex_plain?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &36 {slot: B, request: 'GET /knex_plain?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &26 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798583237.2628245, length: 0.21054816246032715}
+          clock: {start: 1798744141.013976, length: 0.18687081336975098}
           changes:
           - table: &17
               name: orders
               columns: [&4 {name: id, is_key: true, data_type: int, is_generated: false}, {name: product_id, is_key: false, data_type: int, is_generated: false}, {name: buyer, is_key: false, data_type: int, is_generated: false}, &5 {name: created_at, is_key: false, data_type: timestamp, is_generated: false}, &6 {name: updated_at, is_key: false, data_type: timestamp, is_generated: false}]
               quoted: "`locklab`.`orders`"
               is_view: false
-            row: ["2", "1", "1", "2026-12-29 22:27:17.398802", null]
+            row: ["2", "1", "1", "2026-12-31 19:09:01.082937", null]
             count: 1
           - &18
             table: &7
@@ -53,35 +68,35 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [22682, 25198, 26268, 28142, 33693, 34229, 34757, 34813, 36875, 37471, 38067, 38865, 39231, 40941, 41343, 42195, 43891, 44541, 44781, 45237, 45879, 46669]
+          ports: &20 [12229, 16722, 25352, 29799, 32847, 33285, 33793, 33923, 34857, 36125, 36989, 37137, 37665, 37961, 38161, 39127, 40947, 43363, 45183, 45665, 45769, 46589]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &38 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &99
-        - &28 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &29 {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &30 {slot: B, statement: &53 {Sql: [['insert into `orders` (`buyer`, `product_id`) values (2, 1)', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &31 {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &39
+        - &71 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &72 {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &76 {slot: B, statement: &47 {Sql: [['insert into `orders` (`buyer`, `product_id`) values (2, 1)', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &29 {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &41 {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &100 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace: &101
-        - &82 [&55 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &83 [&56 {id: &32 {actor: B, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &84 [&57 {id: &33 {actor: B, label: 2577913282, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&58 {id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&59 {id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &60 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &28 {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &40 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &41
+        - &77 [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &78 [{id: &52 {actor: B, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &79 [{id: &53 {actor: B, label: 2577913282, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &102 [&34 {slot: B, request: 'GET /knex_plain?buyer=2', status: 200, location: null, is_dropped: false, body: []}, &61 {slot: A, request: 'GET /knex_plain?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &62 {A: *15, B: *16}
+        exchanges: &42 [&55 {slot: B, request: 'GET /knex_plain?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: 'GET /knex_plain?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &43 {A: *15, B: *16}
         logs: {}
         state:
-          clock: {start: 1798583237.4927683, length: 0.08254289627075195}
+          clock: {start: 1798744141.249245, length: 0.28670263290405273}
           changes:
           - table: *17
-            row: ["3", "1", "2", "2026-12-29 22:27:17.532601", null]
+            row: ["3", "1", "2", "2026-12-31 19:09:01.394379", null]
             count: 1
           - *18
           - *19
@@ -92,76 +107,20 @@ Checked:
           ports: *20
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *21
         fault: null
-        steps: &89
-        - *21
-        - *22
-        - *23
-        - *24
-        events: &90 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &91 [[{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *25, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *26, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
+        steps: *22
+        events: *23
+        trace: *24
         reached: 0
-        exchanges: &92 [*27]
-        endings: &93 {A: *16}
+        exchanges: *25
+        endings: *26
         logs: {}
         state:
-          clock: {start: 1798583237.5920508, length: 0.09220480918884277}
+          clock: {start: 1798744141.5827217, length: 0.3129916191101074}
           changes:
           - table: *17
-            row: ["4", "1", "1", "2026-12-29 22:27:17.643785", null]
-            count: 1
-          - *18
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &94
-        - *28
-        - *29
-        - *30
-        - *31
-        events: &95 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &96 [[{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *32, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *33, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
-        reached: 0
-        exchanges: &97 [*34]
-        endings: &98 {B: *16}
-        logs: {}
-        state:
-          clock: {start: 1798583237.703097, length: 0.05041837692260742}
-          changes:
-          - table: *17
-            row: ["5", "1", "2", "2026-12-29 22:27:17.746980", null]
-            count: 1
-          - *18
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *35
-        events: *36
-        trace: *37
-        reached: 0
-        exchanges: *38
-        endings: *39
-        logs: {}
-        state:
-          clock: {start: 1798583237.774753, length: 0.25440359115600586}
-          changes:
-          - table: *17
-            row: ["6", "1", "1", "2026-12-29 22:27:17.885619", null]
+            row: ["4", "1", "1", "2026-12-31 19:09:01.695388", null]
             count: 1
           - *18
           - *19
@@ -175,20 +134,20 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583238.2546747, length: 0.11855888366699219}
+            clock: {start: 1798744142.5259204, length: 0.25426363945007324}
             changes:
             - table: *17
-              row: ["9", "1", "1", "2026-12-29 22:27:18.301519", null]
+              row: ["7", "1", "1", "2026-12-31 19:09:02.656787", null]
               count: 1
             - *18
             - *19
@@ -200,32 +159,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: &49
-          - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &79 {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &80 {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &81 {slot: A, statement: *40, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
-          - *31
-          events: &50 [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 0}, {Answered: 5}, {Ended: B}]
-          trace: &51
-          - [*42, 1]
-          - [*43, 2]
-          - [*44, 3]
-          - [*45, 4]
-          - [*46, 0]
-          - *47
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: &52 [*48, *27]
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583238.4032054, length: 0.15741395950317383}
+            clock: {start: 1798744142.8118799, length: 0.1424851417541504}
             changes:
             - table: *17
-              row: ["10", "1", "1", "2026-12-29 22:27:18.504125", null]
+              row: ["8", "1", "1", "2026-12-31 19:09:02.889889", null]
               count: 1
             - *18
             - *19
@@ -237,20 +184,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583238.5889893, length: 1.2572267055511475}
+            clock: {start: 1798744142.979102, length: 1.3068180084228516}
             changes:
             - table: *17
-              row: ["11", "1", "1", "2026-12-29 22:27:18.651373", null]
+              row: ["9", "1", "1", "2026-12-31 19:09:03.033646", null]
               count: 1
             - *18
             - *19
@@ -262,57 +209,57 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *49
-          events: *50
-          trace: *51
-          reached: 0
-          exchanges: *52
-          endings: *39
-          logs: {}
-          state:
-            clock: {start: 1798583239.8919952, length: 0.20538902282714844}
-            changes:
-            - table: *17
-              row: ["12", "1", "1", "2026-12-29 22:27:20.023642", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *21
           fault: null
           steps:
-          - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &63 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &64 {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &65 {slot: B, statement: *53, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *54
-          - *24
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 0}, {Answered: 5}, {Ended: A}]
+          - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &73 {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &74 {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - &75 {slot: A, statement: *27, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - *28
+          - *29
+          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 0}, {Answered: 5}, {Ended: B}]
           trace:
-          - [*55, 1]
-          - [*56, 2]
-          - [*57, 3]
-          - [*58, 4]
-          - [*59, 0]
-          - *60
+          - [*30, 1]
+          - [*31, 2]
+          - [*32, 3]
+          - [*33, 4]
+          - [*34, 0]
+          - *35
           reached: 0
-          exchanges: [*61, *34]
-          endings: *62
+          exchanges: [*36, *37]
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583240.1359236, length: 0.1566624641418457}
+            clock: {start: 1798744144.3837771, length: 0.27612948417663574}
             changes:
             - table: *17
-              row: ["13", "1", "2", "2026-12-29 22:27:20.241740", null]
+              row: ["10", "1", "1", "2026-12-31 19:09:04.561381", null]
+              count: 1
+            - *18
+            - *19
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *20
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *38
+          fault: null
+          steps: *39
+          events: *40
+          trace: *41
+          reached: 0
+          exchanges: *42
+          endings: *43
+          logs: {}
+          state:
+            clock: {start: 1798744144.709164, length: 0.18073201179504395}
+            changes:
+            - table: *17
+              row: ["11", "1", "2", "2026-12-31 19:09:04.813381", null]
               count: 1
             - *18
             - *19
@@ -325,41 +272,41 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &67 {order: [A, B], pauses: [*25]}
+            plan: &56 {order: [A, B], pauses: [*44], swaps_workers: false}
             fault: null
-            steps: &68
-            - *21
-            - *22
-            - *63
-            - *64
-            - *65
-            - *54
-            - *23
-            - *24
-            events: &69 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace: &70
-            - *66
-            - [&76 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&77 {id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            steps: &57
+            - *45
+            - *46
+            - &63 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &64 {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &65 {slot: B, statement: *47, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *48
+            - *49
+            - *50
+            events: &58 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace: &59
+            - *51
+            - [&68 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&69 {id: *52, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *53, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&78 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - [{id: *44, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *54, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&70 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: &71 [*27, *34]
-            endings: &72 {A: *16, B: *16}
+            exchanges: &60 [*37, *55]
+            endings: &61 {A: *16, B: *16}
             logs: {}
             state:
-              clock: {start: 1798583238.0726194, length: 0.16457557678222656}
+              clock: {start: 1798744141.9550219, length: 0.3538014888763428}
               changes:
               - table: *17
-                row: ["7", "1", "2", "2026-12-29 22:27:18.201171", null]
+                row: ["5", "1", "2", "2026-12-31 19:09:02.188272", null]
                 count: 1
               - table: *17
-                row: ["8", "1", "1", "2026-12-29 22:27:18.228445", null]
+                row: ["6", "1", "1", "2026-12-31 19:09:02.278477", null]
                 count: 1
-              - &73
+              - &62
                 table: *7
                 row: ["1", "-1", "0", null, null]
                 count: 1
@@ -373,25 +320,25 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *67
+          - plan: *56
             fault: null
-            steps: *68
-            events: *69
-            trace: *70
+            steps: *57
+            events: *58
+            trace: *59
             reached: 1
-            exchanges: *71
-            endings: *72
+            exchanges: *60
+            endings: *61
             logs: {}
             state:
-              clock: {start: 1798583240.3409526, length: 0.2213456630706787}
+              clock: {start: 1798744144.9895337, length: 0.4334893226623535}
               changes:
               - table: *17
-                row: ["14", "1", "2", "2026-12-29 22:27:20.490710", null]
+                row: ["12", "1", "2", "2026-12-31 19:09:05.348004", null]
                 count: 1
               - table: *17
-                row: ["15", "1", "1", "2026-12-29 22:27:20.527514", null]
+                row: ["13", "1", "1", "2026-12-31 19:09:05.400335", null]
                 count: 1
-              - *73
+              - *62
               - *19
               calls: []
               violation: null
@@ -403,43 +350,44 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *13, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*14]}
+            plan: {order: [A, B], pauses: [*14], swaps_workers: false}
             fault: null
             steps:
-            - *21
-            - *22
-            - *23
-            - *24
+            - *45
+            - *46
+            - *49
+            - *50
             - *63
             - *64
             - *65
-            - *54
+            - *48
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
+            - *51
             - *66
-            - *74
-            - *75
-            - [*76, 4]
-            - [*77, 5]
-            - [*78, 3]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - *67
+            - [*68, 4]
+            - [*69, 5]
+            - [*70, 3]
+            - [{id: *53, position: 1, pauses_before: 1, is_uncontended: true}, 6]
             - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: *71
-            endings: *72
+            exchanges: *60
+            endings: *61
             logs: {}
             state:
-              clock: {start: 1798583240.59241, length: 0.22760701179504395}
+              clock: {start: 1798744145.5303588, length: 0.57875657081604}
               changes:
               - table: *17
-                row: ["16", "1", "1", "2026-12-29 22:27:20.653549", null]
+                row: ["14", "1", "1", "2026-12-31 19:09:05.721467", null]
                 count: 1
               - table: *17
-                row: ["17", "1", "2", "2026-12-29 22:27:20.794523", null]
+                row: ["15", "1", "2", "2026-12-31 19:09:06.062908", null]
                 count: 1
-              - *73
+              - *62
               - *19
               calls: []
               violation: null
@@ -455,91 +403,41 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*32]}
+            plan: {order: [B, A], pauses: [*52], swaps_workers: false}
             fault: null
             steps:
+            - *71
+            - *72
+            - *73
+            - *74
+            - *75
             - *28
+            - *76
             - *29
-            - *79
-            - *80
-            - *81
-            - *41
-            - *30
-            - *31
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
-            - *82
-            - [&85 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&86 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - *77
+            - [&80 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&81 {id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *54, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *32, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&87 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - [{id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *53, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&82 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: &88 [*34, *27]
-            endings: *72
+            exchanges: &83 [*55, *37]
+            endings: *61
             logs: {}
             state:
-              clock: {start: 1798583240.862829, length: 0.20466184616088867}
+              clock: {start: 1798744146.7571535, length: 0.5309929847717285}
               changes:
               - table: *17
-                row: ["18", "1", "1", "2026-12-29 22:27:21.012819", null]
+                row: ["18", "1", "1", "2026-12-31 19:09:07.118252", null]
                 count: 1
               - table: *17
-                row: ["19", "1", "2", "2026-12-29 22:27:21.052305", null]
+                row: ["19", "1", "2", "2026-12-31 19:09:07.224384", null]
                 count: 1
-              - *73
-              - *19
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *20
-              delay_queues: []
-              has_unread_keys: false
-          number: 3
-          replays: []
-          controls: []
-          has_late_job: false
-          count: 1
-      - Schedule:
-          run:
-            plan: {order: [B, A], pauses: [*12]}
-            fault: null
-            steps:
-            - *28
-            - *29
-            - *30
-            - *31
-            - *79
-            - *80
-            - *81
-            - *41
-            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace:
-            - *82
-            - *83
-            - *84
-            - [*85, 4]
-            - [*86, 5]
-            - [*87, 3]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: true}, 6]
-            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 7]
-            reached: 1
-            exchanges: *88
-            endings: *72
-            logs: {}
-            state:
-              clock: {start: 1798583241.1050787, length: 0.25926756858825684}
-              changes:
-              - table: *17
-                row: ["20", "1", "2", "2026-12-29 22:27:21.196854", null]
-                count: 1
-              - table: *17
-                row: ["21", "1", "1", "2026-12-29 22:27:21.349472", null]
-                count: 1
-              - *73
+              - *62
               - *19
               calls: []
               violation: null
@@ -552,22 +450,72 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*12], swaps_workers: false}
+            fault: null
+            steps:
+            - *71
+            - *72
+            - *76
+            - *29
+            - *73
+            - *74
+            - *75
+            - *28
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace:
+            - *77
+            - *78
+            - *79
+            - [*80, 4]
+            - [*81, 5]
+            - [*82, 3]
+            - [{id: *54, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            reached: 1
+            exchanges: *83
+            endings: *61
+            logs: {}
+            state:
+              clock: {start: 1798744147.3828094, length: 0.38138675689697266}
+              changes:
+              - table: *17
+                row: ["20", "1", "2", "2026-12-31 19:09:07.494004", null]
+                count: 1
+              - table: *17
+                row: ["21", "1", "1", "2026-12-31 19:09:07.708188", null]
+                count: 1
+              - *62
+              - *19
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *20
+              delay_queues: []
+              has_unread_keys: false
+          number: 5
+          replays: []
+          controls: []
+          has_late_job: false
           count: 2
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: *21
           fault: null
-          steps: *89
-          events: *90
-          trace: *91
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *92
-          endings: *93
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583243.3839161, length: 0.14776015281677246}
+            clock: {start: 1798744157.4196565, length: 0.4496135711669922}
             changes:
             - table: *17
-              row: ["32", "1", "1", "2026-12-29 22:27:23.470229", null]
+              row: ["32", "1", "1", "2026-12-31 19:09:17.610998", null]
               count: 1
             - *18
             - *19
@@ -579,70 +527,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *38
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *39
+          events: *40
+          trace: *41
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *42
+          endings: *43
           logs: {}
           state:
-            clock: {start: 1798583243.57221, length: 0.29216933250427246}
+            clock: {start: 1798744157.9384222, length: 0.3012959957122803}
             changes:
             - table: *17
-              row: ["33", "1", "1", "2026-12-29 22:27:23.670524", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps: *94
-          events: *95
-          trace: *96
-          reached: 0
-          exchanges: *97
-          endings: *98
-          logs: {}
-          state:
-            clock: {start: 1798583243.9030683, length: 0.14545154571533203}
-            changes:
-            - table: *17
-              row: ["34", "1", "2", "2026-12-29 22:27:24.010259", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps: *99
-          events: *100
-          trace: *101
-          reached: 0
-          exchanges: *102
-          endings: *62
-          logs: {}
-          state:
-            clock: {start: 1798583244.0830245, length: 0.34601497650146484}
-            changes:
-            - table: *17
-              row: ["35", "1", "2", "2026-12-29 22:27:24.172385", null]
+              row: ["33", "1", "2", "2026-12-31 19:09:18.111361", null]
               count: 1
             - *18
             - *19
@@ -655,4 +553,5 @@ Checked:
             has_unread_keys: false
     follow_ups: [[race, 1, {window_end: COMMIT, sources: {was_tried: true, traces: [], naming_table: []}, fix: {Tried: [{ForUpdate: 1454327657}, {Verified: {schedules: 6, errors: []}}]}}]]
   unchecked: []
+  independent: []
   aborted: null

@@ -1,33 +1,48 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [bookings, orders, products, redemptions], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [bookings, orders, products, redemptions]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {bookings: ["1:id"], orders: ["1:id"], products: ["1:id"], redemptions: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 4]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &18 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &30
-        - &18 {slot: A, statement: &2 {Sql: [[SELECT stock FROM products WHERE id = $1 FOR UPDATE, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &7 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &19 {slot: A, statement: &8 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &20 {slot: A, statement: &57 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &35 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &9 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &31 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Ended: B}]
-        trace: &32 [&36 [{id: &11 {actor: A, label: 2314499885, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], &58 [&37 {id: &21 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&38 {id: &22 {actor: A, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2], [&39 {id: &10 {actor: B, label: 2314499885, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        steps: &19
+        - &24 {slot: A, statement: &2 {Sql: [[SELECT stock FROM products WHERE id = $1 FOR UPDATE, ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &7 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &25 {slot: A, statement: &8 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &27 {slot: A, statement: &57 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &26 {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &9 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &20 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Ended: B}]
+        trace: &21 [&28 [{id: &11 {actor: A, label: 2314499885, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], &29 [&32 {id: &40 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&30 {id: &44 {actor: A, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2], [&31 {id: &10 {actor: B, label: 2314499885, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
-        exchanges: &33 [&23 {slot: A, request: 'GET /for_update_no_txn?buyer=1', status: 200, location: null, is_dropped: false, body: []}, {slot: B, request: 'GET /for_update_no_txn?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &34 {A: &13 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &12 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &22 [&45 {slot: A, request: 'GET /for_update_no_txn?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: B, request: 'GET /for_update_no_txn?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &23 {A: &13 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &12 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798583728.65452, length: 0.1987459659576416}
+          clock: {start: 1798744017.8663597, length: 0.18294572830200195}
           changes:
           - table: &14
               name: orders
               columns: [&3 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, &4 {name: created_at, is_key: false, data_type: "", is_generated: false}, &5 {name: updated_at, is_key: false, data_type: "", is_generated: false}]
               quoted: public.orders
               is_view: false
-            row: ["2", "1", "1", "2026-12-29 22:35:28.711238", null]
+            row: ["2", "1", "1", "2026-12-31 19:06:57.958357", null]
             count: 1
           - &15
             table: &6
@@ -45,27 +60,27 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &17 [15684, 16571, 17186, 18660, 33837, 34231, 34357, 37267, 37637, 37733, 37983, 39447, 40207, 40891, 41441, 41605, 42113, 44451, 45087, 45091, 45699, 46323]
+          ports: &17 [12624, 13043, 15733, 21310, 33555, 35547, 35963, 35983, 36305, 37565, 38235, 40241, 41589, 43125, 43159, 45139, 45353, 45421, 45877, 46121, 46581, 46707]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &34 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &61
-        - &24 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *7, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &25 {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &26 {slot: B, statement: &50 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &43 {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Ended: A}]
-        trace: [&44 [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 0], &62 [&45 {id: &27 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&46 {id: &28 {actor: B, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2], [&47 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        steps: &35
+        - &55 {slot: B, statement: *2, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *7, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &56 {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &58 {slot: B, statement: &41 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &36 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Ended: A}]
+        trace: &37 [&59 [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 0], &60 [{id: &42 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &43 {actor: B, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2], [{id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
-        exchanges: &48 [&29 {slot: B, request: 'GET /for_update_no_txn?buyer=2', status: 200, location: null, is_dropped: false, body: []}, {slot: A, request: 'GET /for_update_no_txn?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &49 {A: *12, B: *13}
+        exchanges: &38 [&46 {slot: B, request: 'GET /for_update_no_txn?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: 'GET /for_update_no_txn?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &39 {A: *12, B: *13}
         logs: {}
         state:
-          clock: {start: 1798583728.8814952, length: 0.23623418807983398}
+          clock: {start: 1798744018.1159499, length: 0.23970246315002441}
           changes:
           - table: *14
-            row: ["3", "1", "2", "2026-12-29 22:35:28.977947", null]
+            row: ["3", "1", "2", "2026-12-31 19:06:58.251391", null]
             count: 1
           - *15
           - *16
@@ -76,74 +91,20 @@ Checked:
           ports: *17
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *18
         fault: null
-        steps:
-        - *18
-        - *19
-        - *20
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
-        trace: [[{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *22, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
+        steps: *19
+        events: *20
+        trace: *21
         reached: 0
-        exchanges: [*23]
-        endings: {A: *13}
+        exchanges: *22
+        endings: *23
         logs: {}
         state:
-          clock: {start: 1798583729.1320717, length: 0.08500957489013672}
+          clock: {start: 1798744018.3702307, length: 0.21874308586120605}
           changes:
           - table: *14
-            row: ["4", "1", "1", "2026-12-29 22:35:29.205033", null]
-            count: 1
-          - *15
-          - *16
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *17
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - *24
-        - *25
-        - *26
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
-        trace: [[{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *27, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *28, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: [*29]
-        endings: {B: *13}
-        logs: {}
-        state:
-          clock: {start: 1798583729.232571, length: 0.1093606948852539}
-          changes:
-          - table: *14
-            row: ["5", "1", "2", "2026-12-29 22:35:29.304088", null]
-            count: 1
-          - *15
-          - *16
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *17
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *30
-        events: *31
-        trace: *32
-        reached: 0
-        exchanges: *33
-        endings: *34
-        logs: {}
-        state:
-          clock: {start: 1798583729.4072201, length: 0.28249454498291016}
-          changes:
-          - table: *14
-            row: ["6", "1", "1", "2026-12-29 22:35:29.563579", null]
+            row: ["4", "1", "1", "2026-12-31 19:06:58.47044", null]
             count: 1
           - *15
           - *16
@@ -157,20 +118,20 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *18
           fault: null
-          steps: *30
-          events: *31
-          trace: *32
+          steps: *19
+          events: *20
+          trace: *21
           reached: 0
-          exchanges: *33
-          endings: *34
+          exchanges: *22
+          endings: *23
           logs: {}
           state:
-            clock: {start: 1798583729.9496062, length: 0.24144387245178223}
+            clock: {start: 1798744019.3378491, length: 0.11768174171447754}
             changes:
             - table: *14
-              row: ["9", "1", "1", "2026-12-29 22:35:30.01724", null]
+              row: ["7", "1", "1", "2026-12-31 19:06:59.390708", null]
               count: 1
             - *15
             - *16
@@ -182,103 +143,103 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: &40
-          - *18
-          - *35
-          - *19
-          - *20
-          events: &41 [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 1}, {Ended: B}]
-          trace: &42 [*36, [*37, 2], [*38, 3], [*39, 1]]
-          reached: 0
-          exchanges: *33
-          endings: *34
-          logs: {}
-          state:
-            clock: {start: 1798583730.2188022, length: 0.16817760467529297}
-            changes:
-            - table: *14
-              row: ["10", "1", "1", "2026-12-29 22:35:30.342536", null]
-              count: 1
-            - *15
-            - *16
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *17
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *30
-          events: *31
-          trace: *32
-          reached: 0
-          exchanges: *33
-          endings: *34
-          logs: {}
-          state:
-            clock: {start: 1798583730.4117312, length: 1.2950921058654785}
-            changes:
-            - table: *14
-              row: ["11", "1", "1", "2026-12-29 22:35:30.521432", null]
-              count: 1
-            - *15
-            - *16
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *17
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *40
-          events: *41
-          trace: *42
-          reached: 0
-          exchanges: *33
-          endings: *34
-          logs: {}
-          state:
-            clock: {start: 1798583731.7156372, length: 0.14688324928283691}
-            changes:
-            - table: *14
-              row: ["12", "1", "1", "2026-12-29 22:35:31.831157", null]
-              count: 1
-            - *15
-            - *16
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *17
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *18
           fault: null
           steps:
           - *24
-          - *43
           - *25
           - *26
-          events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
-          trace: [*44, [*45, 2], [*46, 3], [*47, 1]]
+          - *27
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Ended: B}]
+          trace: [*28, *29, &33 [*30, 3], [*31, 2]]
           reached: 0
-          exchanges: *48
-          endings: *49
+          exchanges: *22
+          endings: *23
           logs: {}
           state:
-            clock: {start: 1798583731.8983145, length: 0.12695932388305664}
+            clock: {start: 1798744019.4814699, length: 0.09261298179626465}
             changes:
             - table: *14
-              row: ["13", "1", "2", "2026-12-29 22:35:31.987391", null]
+              row: ["8", "1", "1", "2026-12-31 19:06:59.544181", null]
+              count: 1
+            - *15
+            - *16
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *17
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *18
+          fault: null
+          steps: *19
+          events: *20
+          trace: *21
+          reached: 0
+          exchanges: *22
+          endings: *23
+          logs: {}
+          state:
+            clock: {start: 1798744019.5857549, length: 1.2359039783477783}
+            changes:
+            - table: *14
+              row: ["9", "1", "1", "2026-12-31 19:06:59.621442", null]
+              count: 1
+            - *15
+            - *16
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *17
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *18
+          fault: null
+          steps:
+          - *24
+          - *26
+          - *25
+          - *27
+          events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 1}, {Ended: B}]
+          trace: [*28, [*32, 2], *33, [*31, 1]]
+          reached: 0
+          exchanges: *22
+          endings: *23
+          logs: {}
+          state:
+            clock: {start: 1798744020.879308, length: 0.13111042976379395}
+            changes:
+            - table: *14
+              row: ["10", "1", "1", "2026-12-31 19:07:00.973958", null]
+              count: 1
+            - *15
+            - *16
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *17
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *34
+          fault: null
+          steps: *35
+          events: *36
+          trace: *37
+          reached: 0
+          exchanges: *38
+          endings: *39
+          logs: {}
+          state:
+            clock: {start: 1798744021.0414124, length: 0.14628076553344727}
+            changes:
+            - table: *14
+              row: ["11", "1", "2", "2026-12-31 19:07:01.110887", null]
               count: 1
             - *15
             - *16
@@ -291,35 +252,35 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &51 {order: [A, B], pauses: [*21]}
+            plan: &47 {order: [A, B], pauses: [*40], swaps_workers: false}
             fault: null
-            steps: &52
-            - *18
-            - *19
+            steps: &48
+            - *24
+            - *25
             - {slot: B, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *50, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *20
-            events: &53 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
-            trace: &54
-            - *36
-            - [&59 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [{id: *27, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *28, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&60 {id: *22, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            - {slot: B, statement: *41, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *27
+            events: &49 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 1}, {Answered: 5}, {Ended: A}]
+            trace: &50
+            - *28
+            - [&53 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [{id: *42, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *43, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *40, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [&54 {id: *44, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
-            exchanges: &55 [*23, *29]
-            endings: &56 {A: *13, B: *13}
+            exchanges: &51 [*45, *46]
+            endings: &52 {A: *13, B: *13}
             logs: {}
             state:
-              clock: {start: 1798583729.72404, length: 0.18451857566833496}
+              clock: {start: 1798744018.6396523, length: 0.25917482376098633}
               changes:
               - table: *14
-                row: ["7", "1", "2", "2026-12-29 22:35:29.833467", null]
+                row: ["5", "1", "2", "2026-12-31 19:06:58.844101", null]
                 count: 1
               - table: *14
-                row: ["8", "1", "1", "2026-12-29 22:35:29.85807", null]
+                row: ["6", "1", "1", "2026-12-31 19:06:58.884245", null]
                 count: 1
               - *15
               - *16
@@ -332,23 +293,23 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *51
+          - plan: *47
             fault: null
-            steps: *52
-            events: *53
-            trace: *54
+            steps: *48
+            events: *49
+            trace: *50
             reached: 1
-            exchanges: *55
-            endings: *56
+            exchanges: *51
+            endings: *52
             logs: {}
             state:
-              clock: {start: 1798583732.050756, length: 0.15848350524902344}
+              clock: {start: 1798744021.2428186, length: 0.30719804763793945}
               changes:
               - table: *14
-                row: ["14", "1", "2", "2026-12-29 22:35:32.1796", null]
+                row: ["12", "1", "2", "2026-12-31 19:07:01.478623", null]
                 count: 1
               - table: *14
-                row: ["15", "1", "1", "2026-12-29 22:35:32.200298", null]
+                row: ["13", "1", "1", "2026-12-31 19:07:01.506425", null]
                 count: 1
               - *15
               - *16
@@ -362,37 +323,23 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *11, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*27]}
+            plan: {order: [A, B], pauses: [*44], swaps_workers: false}
             fault: null
-            steps:
-            - *24
-            - *25
-            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *57, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *26
-            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
-            trace:
-            - *44
-            - [&63 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *27, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [&64 {id: *28, position: 0, pauses_before: 1, is_uncontended: true}, 5]
+            steps: *19
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace: [*28, *29, [*53, 3], [*54, 2]]
             reached: 1
-            exchanges: [*29, *23]
-            endings: *56
+            exchanges: *22
+            endings: *23
             logs: {}
             state:
-              clock: {start: 1798583732.229977, length: 0.16770076751708984}
+              clock: {start: 1798744021.6636972, length: 0.41480302810668945}
               changes:
               - table: *14
-                row: ["16", "1", "1", "2026-12-29 22:35:32.351946", null]
-                count: 1
-              - table: *14
-                row: ["17", "1", "2", "2026-12-29 22:35:32.379571", null]
+                row: ["14", "1", "1", "2026-12-31 19:07:02.042377", null]
                 count: 1
               - *15
               - *16
@@ -410,20 +357,35 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*22]}
+            plan: {order: [B, A], pauses: [*42], swaps_workers: false}
             fault: null
-            steps: *30
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: [*36, *58, [*59, 3], [*60, 2]]
+            steps:
+            - *55
+            - *56
+            - {slot: A, statement: *2, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *57, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *58
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
+            trace:
+            - *59
+            - [&61 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [{id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *42, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [&62 {id: *43, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
-            exchanges: *33
-            endings: *34
+            exchanges: [*46, *45]
+            endings: *52
             logs: {}
             state:
-              clock: {start: 1798583732.4103758, length: 0.13344168663024902}
+              clock: {start: 1798744022.2188756, length: 0.3330416679382324}
               changes:
               - table: *14
-                row: ["18", "1", "1", "2026-12-29 22:35:32.539668", null]
+                row: ["15", "1", "1", "2026-12-31 19:07:02.503952", null]
+                count: 1
+              - table: *14
+                row: ["16", "1", "2", "2026-12-31 19:07:02.529226", null]
                 count: 1
               - *15
               - *16
@@ -441,20 +403,20 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*28]}
+            plan: {order: [B, A], pauses: [*43], swaps_workers: false}
             fault: null
-            steps: *61
+            steps: *35
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Ended: B}]
-            trace: [*44, *62, [*63, 3], [*64, 2]]
+            trace: [*59, *60, [*61, 3], [*62, 2]]
             reached: 1
-            exchanges: *48
-            endings: *49
+            exchanges: *38
+            endings: *39
             logs: {}
             state:
-              clock: {start: 1798583732.563588, length: 0.1259148120880127}
+              clock: {start: 1798744022.6319838, length: 0.4019901752471924}
               changes:
               - table: *14
-                row: ["19", "1", "2", "2026-12-29 22:35:32.653613", null]
+                row: ["17", "1", "2", "2026-12-31 19:07:03.008305", null]
                 count: 1
               - *15
               - *16
@@ -472,4 +434,5 @@ Checked:
           count: 1
     follow_ups: [[race, 1, {window_end: UPDATE products SET stock = 0 WHERE id = 1, sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
   unchecked: []
+  independent: []
   aborted: null

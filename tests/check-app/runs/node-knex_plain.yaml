@@ -1,41 +1,56 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [bookings, orders, products, redemptions], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [bookings, orders, products, redemptions]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {bookings: ["1:id"], orders: ["1:id"], products: ["1:id"], redemptions: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &21 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &35
-        - &21 {slot: A, statement: &2 {Sql: [[select * from "products" where "id" = $1 limit $2, ["1", "1"]]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &8 {Rows: {columns: &3 [id, stock, lock_version, created_at, updated_at], first: ["1", "1", "0", 'NULL', 'NULL'], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &22 {slot: A, statement: &9 {Sql: [[update "products" set "stock" = "stock" - $1 where "id" = $2, ["1", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &23 {slot: A, statement: &40 {Sql: [['insert into "orders" ("buyer", "product_id") values ($1, $2)', ["1", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &24 {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &10 {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', 'NULL'], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &48 {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &36 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &37
-        - &60 [&41 {id: &13 {actor: A, label: 1454327657, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &68 [&42 {id: &25 {actor: A, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &69 [&43 {id: &26 {actor: A, label: 2577913282, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&44 {id: &14 {actor: A, label: 2421796029, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&45 {id: &11 {actor: B, label: 1454327657, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &46 [{id: &12 {actor: B, label: 2421796029, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        steps: &22
+        - &27 {slot: A, statement: &2 {Sql: [[select * from "products" where "id" = $1 limit $2, ["1", "1"]]]}, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: &8 {Rows: {columns: &3 [id, stock, lock_version, created_at, updated_at], first: ["1", "1", "0", 'NULL', 'NULL'], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &28 {slot: A, statement: &9 {Sql: [[update "products" set "stock" = "stock" - $1 where "id" = $2, ["1", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &30 {slot: A, statement: &74 {Sql: [['insert into "orders" ("buyer", "product_id") values ($1, $2)', ["1", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &31 {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &29 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: &10 {Rows: {columns: *3, first: ["1", "0", "0", 'NULL', 'NULL'], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &32 {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &23 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &24
+        - &33 [{id: &13 {actor: A, label: 1454327657, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &34 [&39 {id: &52 {actor: A, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &68 [&35 {id: &55 {actor: A, label: 2577913282, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&36 {id: &14 {actor: A, label: 2421796029, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&37 {id: &11 {actor: B, label: 1454327657, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &38 [{id: &12 {actor: B, label: 2421796029, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &38 [&27 {slot: A, request: 'GET /knex_plain?buyer=1', status: 200, location: null, is_dropped: false, body: []}, {slot: B, request: 'GET /knex_plain?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &39 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &25 [&56 {slot: A, request: 'GET /knex_plain?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: B, request: 'GET /knex_plain?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &26 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798583672.3742373, length: 0.21495819091796875}
+          clock: {start: 1798744048.194007, length: 0.2873673439025879}
           changes:
           - table: &17
               name: orders
               columns: [&4 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, &5 {name: created_at, is_key: false, data_type: "", is_generated: false}, &6 {name: updated_at, is_key: false, data_type: "", is_generated: false}]
               quoted: public.orders
               is_view: false
-            row: ["2", "1", "1", "2026-12-29 22:34:32.411182", null]
+            row: ["2", "1", "1", "2026-12-31 19:07:28.3444", null]
             count: 1
           - &18
             table: &7
@@ -53,35 +68,35 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [13690, 22489, 23273, 26172, 34183, 35125, 35337, 35369, 36985, 37811, 38665, 39051, 40439, 41899, 43033, 43685, 44277, 44553, 44859, 45153, 45873, 46699]
+          ports: &20 [12405, 13982, 23616, 28362, 33679, 34555, 35131, 35179, 36455, 36959, 37631, 37979, 38081, 39763, 41617, 41709, 42211, 42499, 42727, 43403, 43929, 45089]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &42 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &94
-        - &28 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &29 {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &30 {slot: B, statement: &47 {Sql: [['insert into "orders" ("buyer", "product_id") values ($1, $2)', ["2", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &31 {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &88
+        - &72 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &73 {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &76 {slot: B, statement: &43 {Sql: [['insert into "orders" ("buyer", "product_id") values ($1, $2)', ["2", "1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &77 {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &73 {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &95 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace: &96
-        - &74 [&49 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &78 [&50 {id: &32 {actor: B, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &79 [&51 {id: &33 {actor: B, label: 2577913282, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&52 {id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&53 {id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &54 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &75 {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &89 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &90
+        - &78 [&44 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &82 [&45 {id: &53 {actor: B, label: 1490745057, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &83 [&46 {id: &54 {actor: B, label: 2577913282, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&47 {id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&48 {id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &49 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &97 [&34 {slot: B, request: 'GET /knex_plain?buyer=2', status: 200, location: null, is_dropped: false, body: []}, &55 {slot: A, request: 'GET /knex_plain?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &56 {A: *15, B: *16}
+        exchanges: &50 [&57 {slot: B, request: 'GET /knex_plain?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: 'GET /knex_plain?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &51 {A: *15, B: *16}
         logs: {}
         state:
-          clock: {start: 1798583672.619904, length: 0.2260594367980957}
+          clock: {start: 1798744048.5017884, length: 0.19565892219543457}
           changes:
           - table: *17
-            row: ["3", "1", "2", "2026-12-29 22:34:32.669493", null]
+            row: ["3", "1", "2", "2026-12-31 19:07:28.543243", null]
             count: 1
           - *18
           - *19
@@ -92,76 +107,20 @@ Checked:
           ports: *20
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *21
         fault: null
-        steps: &84
-        - *21
-        - *22
-        - *23
-        - *24
-        events: &85 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &86 [[{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *25, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *26, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
+        steps: *22
+        events: *23
+        trace: *24
         reached: 0
-        exchanges: &87 [*27]
-        endings: &88 {A: *16}
+        exchanges: *25
+        endings: *26
         logs: {}
         state:
-          clock: {start: 1798583672.9146764, length: 0.18306994438171387}
+          clock: {start: 1798744048.7222037, length: 0.21487045288085938}
           changes:
           - table: *17
-            row: ["4", "1", "1", "2026-12-29 22:34:32.976621", null]
-            count: 1
-          - *18
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &89
-        - *28
-        - *29
-        - *30
-        - *31
-        events: &90 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &91 [[{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *32, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *33, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
-        reached: 0
-        exchanges: &92 [*34]
-        endings: &93 {B: *16}
-        logs: {}
-        state:
-          clock: {start: 1798583673.1246746, length: 0.16051912307739258}
-          changes:
-          - table: *17
-            row: ["5", "1", "2", "2026-12-29 22:34:33.206789", null]
-            count: 1
-          - *18
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *35
-        events: *36
-        trace: *37
-        reached: 0
-        exchanges: *38
-        endings: *39
-        logs: {}
-        state:
-          clock: {start: 1798583673.311618, length: 0.36476850509643555}
-          changes:
-          - table: *17
-            row: ["6", "1", "1", "2026-12-29 22:34:33.374922", null]
+            row: ["4", "1", "1", "2026-12-31 19:07:28.791872", null]
             count: 1
           - *18
           - *19
@@ -175,20 +134,20 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583674.2593598, length: 0.32223081588745117}
+            clock: {start: 1798744049.8794956, length: 0.16060519218444824}
             changes:
             - table: *17
-              row: ["9", "1", "1", "2026-12-29 22:34:34.385412", null]
+              row: ["7", "1", "1", "2026-12-31 19:07:29.92776", null]
               count: 1
             - *18
             - *19
@@ -200,32 +159,32 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
           steps:
-          - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *40, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 0}, {Answered: 5}, {Ended: B}]
+          - *27
+          - *28
+          - *29
+          - *30
+          - *31
+          - *32
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 2}, {Answered: 5}, {Ended: B}]
           trace:
-          - [*41, 1]
-          - [*42, 2]
-          - [*43, 3]
-          - [*44, 4]
-          - [*45, 0]
-          - *46
+          - *33
+          - *34
+          - &40 [*35, 3]
+          - &41 [*36, 4]
+          - [*37, 2]
+          - *38
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583674.6338162, length: 0.20611572265625}
+            clock: {start: 1798744050.0639834, length: 0.11482930183410645}
             changes:
             - table: *17
-              row: ["10", "1", "1", "2026-12-29 22:34:34.746511", null]
+              row: ["8", "1", "1", "2026-12-31 19:07:30.106743", null]
               count: 1
             - *18
             - *19
@@ -237,20 +196,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583674.8709354, length: 1.2955164909362793}
+            clock: {start: 1798744050.1988556, length: 1.2674705982208252}
             changes:
             - table: *17
-              row: ["11", "1", "1", "2026-12-29 22:34:34.918796", null]
+              row: ["9", "1", "1", "2026-12-31 19:07:30.245229", null]
               count: 1
             - *18
             - *19
@@ -262,57 +221,69 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *35
-          events: *36
-          trace: *37
-          reached: 0
-          exchanges: *38
-          endings: *39
-          logs: {}
-          state:
-            clock: {start: 1798583676.1881661, length: 0.25472235679626465}
-            changes:
-            - table: *17
-              row: ["12", "1", "1", "2026-12-29 22:34:36.258271", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *21
           fault: null
           steps:
-          - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &57 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &58 {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &59 {slot: B, statement: *47, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *48
-          - *24
+          - *27
+          - *29
+          - *28
+          - *30
+          - *31
+          - *32
+          events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
+          trace:
+          - *33
+          - [*39, 2]
+          - *40
+          - *41
+          - [*37, 1]
+          - *38
+          reached: 0
+          exchanges: *25
+          endings: *26
+          logs: {}
+          state:
+            clock: {start: 1798744051.5068517, length: 0.2059636116027832}
+            changes:
+            - table: *17
+              row: ["10", "1", "1", "2026-12-31 19:07:31.628376", null]
+              count: 1
+            - *18
+            - *19
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *20
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *42
+          fault: null
+          steps:
+          - {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *43, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[COMMIT;, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
           events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 0}, {Answered: 5}, {Ended: A}]
           trace:
-          - [*49, 1]
-          - [*50, 2]
-          - [*51, 3]
-          - [*52, 4]
-          - [*53, 0]
-          - *54
+          - [*44, 1]
+          - [*45, 2]
+          - [*46, 3]
+          - [*47, 4]
+          - [*48, 0]
+          - *49
           reached: 0
-          exchanges: [*55, *34]
-          endings: *56
+          exchanges: *50
+          endings: *51
           logs: {}
           state:
-            clock: {start: 1798583676.4869254, length: 0.2608652114868164}
+            clock: {start: 1798744051.7618108, length: 0.1553196907043457}
             changes:
             - table: *17
-              row: ["13", "1", "2", "2026-12-29 22:34:36.589314", null]
+              row: ["11", "1", "2", "2026-12-31 19:07:31.860996", null]
               count: 1
             - *18
             - *19
@@ -325,41 +296,41 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &61 {order: [A, B], pauses: [*25]}
+            plan: &58 {order: [A, B], pauses: [*52], swaps_workers: false}
             fault: null
-            steps: &62
-            - *21
-            - *22
-            - *57
-            - *58
-            - *59
-            - *48
-            - *23
-            - *24
-            events: &63 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace: &64
-            - *60
-            - [&70 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&71 {id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            steps: &59
+            - *27
+            - *28
+            - &65 {slot: B, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &66 {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &67 {slot: B, statement: *43, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *32
+            - *30
+            - *31
+            events: &60 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace: &61
+            - *33
+            - [&69 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&70 {id: *53, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *54, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&72 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - [{id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *55, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&71 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: &65 [*27, *34]
-            endings: &66 {A: *16, B: *16}
+            exchanges: &62 [*56, *57]
+            endings: &63 {A: *16, B: *16}
             logs: {}
             state:
-              clock: {start: 1798583673.747919, length: 0.4720728397369385}
+              clock: {start: 1798744049.01009, length: 0.2672150135040283}
               changes:
               - table: *17
-                row: ["7", "1", "2", "2026-12-29 22:34:34.015343", null]
+                row: ["5", "1", "2", "2026-12-31 19:07:29.21386", null]
                 count: 1
               - table: *17
-                row: ["8", "1", "1", "2026-12-29 22:34:33.862402", null]
+                row: ["6", "1", "1", "2026-12-31 19:07:29.079839", null]
                 count: 1
-              - &67
+              - &64
                 table: *7
                 row: ["1", "-1", "0", null, null]
                 count: 1
@@ -373,25 +344,25 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *61
+          - plan: *58
             fault: null
-            steps: *62
-            events: *63
-            trace: *64
+            steps: *59
+            events: *60
+            trace: *61
             reached: 1
-            exchanges: *65
-            endings: *66
+            exchanges: *62
+            endings: *63
             logs: {}
             state:
-              clock: {start: 1798583676.7747936, length: 0.2464466094970703}
+              clock: {start: 1798744051.982228, length: 0.22659039497375488}
               changes:
               - table: *17
-                row: ["14", "1", "2", "2026-12-29 22:34:36.951092", null]
+                row: ["12", "1", "2", "2026-12-31 19:07:32.132969", null]
                 count: 1
               - table: *17
-                row: ["15", "1", "1", "2026-12-29 22:34:36.837648", null]
+                row: ["13", "1", "1", "2026-12-31 19:07:32.055389", null]
                 count: 1
-              - *67
+              - *64
               - *19
               calls: []
               violation: null
@@ -403,43 +374,44 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *13, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*14]}
+            plan: {order: [A, B], pauses: [*14], swaps_workers: false}
             fault: null
             steps:
-            - *21
-            - *22
-            - *23
-            - *24
-            - *57
-            - *58
-            - *59
-            - *48
+            - *27
+            - *28
+            - *30
+            - *31
+            - *65
+            - *66
+            - *67
+            - *32
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
-            - *60
+            - *33
+            - *34
             - *68
-            - *69
-            - [*70, 4]
-            - [*71, 5]
-            - [*72, 3]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [*69, 4]
+            - [*70, 5]
+            - [*71, 3]
+            - [{id: *54, position: 1, pauses_before: 1, is_uncontended: true}, 6]
             - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: *65
-            endings: *66
+            exchanges: *62
+            endings: *63
             logs: {}
             state:
-              clock: {start: 1798583677.0596743, length: 0.17222976684570312}
+              clock: {start: 1798744052.2426264, length: 0.1631159782409668}
               changes:
               - table: *17
-                row: ["16", "1", "1", "2026-12-29 22:34:37.108745", null]
+                row: ["14", "1", "1", "2026-12-31 19:07:32.287003", null]
                 count: 1
               - table: *17
-                row: ["17", "1", "2", "2026-12-29 22:34:37.173648", null]
+                row: ["15", "1", "2", "2026-12-31 19:07:32.354121", null]
                 count: 1
-              - *67
+              - *64
               - *19
               calls: []
               violation: null
@@ -455,91 +427,41 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*32]}
+            plan: {order: [B, A], pauses: [*53], swaps_workers: false}
             fault: null
             steps:
-            - *28
-            - *29
-            - &75 {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &76 {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &77 {slot: A, statement: *40, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *72
             - *73
-            - *30
-            - *31
-            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: B}]
-            trace:
-            - *74
-            - [&80 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&81 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *32, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&82 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 7]
-            reached: 1
-            exchanges: &83 [*34, *27]
-            endings: *66
-            logs: {}
-            state:
-              clock: {start: 1798583677.26813, length: 0.2633852958679199}
-              changes:
-              - table: *17
-                row: ["18", "1", "1", "2026-12-29 22:34:37.455348", null]
-                count: 1
-              - table: *17
-                row: ["19", "1", "2", "2026-12-29 22:34:37.328308", null]
-                count: 1
-              - *67
-              - *19
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *20
-              delay_queues: []
-              has_unread_keys: false
-          number: 3
-          replays: []
-          controls: []
-          has_late_job: false
-          count: 1
-      - Schedule:
-          run:
-            plan: {order: [B, A], pauses: [*12]}
-            fault: null
-            steps:
-            - *28
-            - *29
-            - *30
-            - *31
+            - &79 {slot: A, statement: *2, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &80 {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &81 {slot: A, statement: *74, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *75
             - *76
             - *77
-            - *73
-            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
-            - *74
             - *78
-            - *79
-            - [*80, 4]
-            - [*81, 5]
-            - [*82, 3]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: true}, 6]
-            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            - [&84 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&85 {id: *52, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *55, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *53, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *54, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&86 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: *83
-            endings: *66
+            exchanges: &87 [*57, *56]
+            endings: *63
             logs: {}
             state:
-              clock: {start: 1798583677.578846, length: 0.245192289352417}
+              clock: {start: 1798744052.6900787, length: 0.2237684726715088}
               changes:
               - table: *17
-                row: ["20", "1", "2", "2026-12-29 22:34:37.639867", null]
+                row: ["18", "1", "1", "2026-12-31 19:07:32.852165", null]
                 count: 1
               - table: *17
-                row: ["21", "1", "1", "2026-12-29 22:34:37.753351", null]
+                row: ["19", "1", "2", "2026-12-31 19:07:32.760673", null]
                 count: 1
-              - *67
+              - *64
               - *19
               calls: []
               violation: null
@@ -552,22 +474,72 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*12], swaps_workers: false}
+            fault: null
+            steps:
+            - *72
+            - *73
+            - *76
+            - *77
+            - *79
+            - *80
+            - *81
+            - *75
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace:
+            - *78
+            - *82
+            - *83
+            - [*84, 4]
+            - [*85, 5]
+            - [*86, 3]
+            - [{id: *55, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            reached: 1
+            exchanges: *87
+            endings: *63
+            logs: {}
+            state:
+              clock: {start: 1798744052.9574358, length: 0.19915223121643066}
+              changes:
+              - table: *17
+                row: ["20", "1", "2", "2026-12-31 19:07:33.004745", null]
+                count: 1
+              - table: *17
+                row: ["21", "1", "1", "2026-12-31 19:07:33.080753", null]
+                count: 1
+              - *64
+              - *19
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *20
+              delay_queues: []
+              has_unread_keys: false
+          number: 5
+          replays: []
+          controls: []
+          has_late_job: false
           count: 2
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: *21
           fault: null
-          steps: *84
-          events: *85
-          trace: *86
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *87
-          endings: *88
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583680.0735679, length: 0.18460869789123535}
+            clock: {start: 1798744061.2042785, length: 0.26226305961608887}
             changes:
             - table: *17
-              row: ["32", "1", "1", "2026-12-29 22:34:40.179308", null]
+              row: ["32", "1", "1", "2026-12-31 19:07:41.29478", null]
               count: 1
             - *18
             - *19
@@ -579,70 +551,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *42
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *88
+          events: *89
+          trace: *90
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *50
+          endings: *51
           logs: {}
           state:
-            clock: {start: 1798583680.2778616, length: 0.21404814720153809}
+            clock: {start: 1798744061.509226, length: 0.43338871002197266}
             changes:
             - table: *17
-              row: ["33", "1", "1", "2026-12-29 22:34:40.32987", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps: *89
-          events: *90
-          trace: *91
-          reached: 0
-          exchanges: *92
-          endings: *93
-          logs: {}
-          state:
-            clock: {start: 1798583680.5261276, length: 0.1560516357421875}
-            changes:
-            - table: *17
-              row: ["34", "1", "2", "2026-12-29 22:34:40.585764", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps: *94
-          events: *95
-          trace: *96
-          reached: 0
-          exchanges: *97
-          endings: *56
-          logs: {}
-          state:
-            clock: {start: 1798583680.700932, length: 0.34439802169799805}
-            changes:
-            - table: *17
-              row: ["35", "1", "2", "2026-12-29 22:34:40.746937", null]
+              row: ["33", "1", "2", "2026-12-31 19:07:41.603067", null]
               count: 1
             - *18
             - *19
@@ -655,4 +577,5 @@ Checked:
             has_unread_keys: false
     follow_ups: [[race, 1, {window_end: COMMIT, sources: {was_tried: true, traces: [], naming_table: []}, fix: {Tried: [{ForUpdate: 1454327657}, {Verified: {schedules: 6, errors: []}}]}}]]
   unchecked: []
+  independent: []
   aborted: null

@@ -29,7 +29,7 @@ Checked:
         - &41 {slot: A, statement: &5 {Sql: [[SELECT count(*) FROM products, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: &6 {Rows: {columns: [count], first: ["2"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &45 {slot: A, statement: &7 {Sql: [[SELECT stock FROM products WHERE id = $1, ["1"]]]}, preamble: &8 [BEGIN ISOLATION LEVEL READ COMMITTED], session: {Sql: 3}, stage: Delivered, reply: &13 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &46 {slot: A, statement: &14 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &47 {slot: A, statement: &63 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &47 {slot: A, statement: &120 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &48 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &42 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: &15 {Rows: {columns: [count], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &43 {slot: B, statement: *4, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -38,12 +38,12 @@ Checked:
         - &50 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &35 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}]
         trace: &36
-        - &51 [&64 {id: &22 {actor: A, label: 501851298, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &52 [&65 {id: &23 {actor: A, label: 455534323, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &53 [&66 {id: &24 {actor: A, label: 1599314987, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &100 [&54 {id: &25 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &116 [&55 {id: &98 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [&56 {id: &103 {actor: A, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - &51 [{id: &22 {actor: A, label: 501851298, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &52 [{id: &23 {actor: A, label: 455534323, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &53 [{id: &24 {actor: A, label: 1599314987, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &92 [&54 {id: &25 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &108 [&55 {id: &90 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [&56 {id: &95 {actor: A, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
         - [&57 {id: &26 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 6]
         - [&58 {id: &17 {actor: B, label: 501851298, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 7]
         - [&59 {id: &18 {actor: B, label: 455534323, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 8]
@@ -51,18 +51,18 @@ Checked:
         - &61 [{id: &20 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 10]
         - &62 [{id: &21 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 11]
         reached: 0
-        exchanges: &37 [&104 {slot: A, request: 'GET /parallel_reads?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &145 {slot: B, request: 'GET /parallel_reads?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        exchanges: &37 [&96 {slot: A, request: 'GET /parallel_reads?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &136 {slot: B, request: 'GET /parallel_reads?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &38 {A: &28 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &27 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798703731.6121533, length: 0.06867218017578125}
+          clock: {start: 1798744045.9329193, length: 0.3121473789215088}
           changes:
           - table: &29
               name: orders
               columns: [&9 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, &10 {name: created_at, is_key: false, data_type: "", is_generated: false}, &11 {name: updated_at, is_key: false, data_type: "", is_generated: false}]
               quoted: public.orders
               is_view: false
-            row: ["2", "1", "1", "2026-12-31 07:55:31.634692", null]
+            row: ["2", "1", "1", "2026-12-31 19:07:26.049703", null]
             count: 1
           - &30
             table: &12
@@ -80,47 +80,47 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &32 [15693, 18092, 18537, 22340, 33905, 36069, 36445, 37277, 37381, 39457, 39815, 39963, 39971, 40131, 41031, 42497, 43365, 43725, 44277, 44983, 45151, 45253]
+          ports: &32 [15160, 21813, 23188, 23575, 32783, 33291, 33883, 35007, 36663, 37959, 38269, 38577, 38637, 39473, 39723, 42755, 44153, 44189, 45001, 45409, 46003, 46353]
           delay_queues: []
           has_unread_keys: false
-      - plan: &71 {order: [B, A], pauses: [], swaps_workers: false}
+      - plan: &63 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &146
-        - &72 {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &73 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &74 {slot: B, statement: *5, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *6, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &78 {slot: B, statement: *7, preamble: *8, session: {Sql: 3}, stage: Delivered, reply: *13, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &79 {slot: B, statement: *14, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &80 {slot: B, statement: &99 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &81 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &75 {slot: A, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *15, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &76 {slot: A, statement: *4, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &77 {slot: A, statement: *5, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *6, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &82 {slot: A, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *16, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &83 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &147 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: A}]
-        trace: &148
-        - &84 [{id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &85 [{id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &86 [{id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &128 [&87 {id: *20, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - &133 [&88 {id: &101 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
-        - [&89 {id: &102 {actor: B, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
-        - [&90 {id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 6]
-        - [&91 {id: *22, position: 1, pauses_before: 0, is_uncontended: true}, 7]
-        - [&92 {id: *23, position: 1, pauses_before: 0, is_uncontended: true}, 8]
-        - [&93 {id: *24, position: 1, pauses_before: 0, is_uncontended: true}, 9]
-        - &94 [{id: *25, position: 1, pauses_before: 0, is_uncontended: true}, 10]
-        - &95 [{id: *26, position: 1, pauses_before: 0, is_uncontended: true}, 11]
+        steps: &137
+        - &64 {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &65 {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &66 {slot: B, statement: *5, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *6, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &67 {slot: B, statement: *7, preamble: *8, session: {Sql: 3}, stage: Delivered, reply: *13, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &68 {slot: B, statement: *14, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &72 {slot: B, statement: &91 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &73 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &69 {slot: A, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *15, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &70 {slot: A, statement: *4, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &71 {slot: A, statement: *5, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *6, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &74 {slot: A, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *16, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &75 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &138 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: A}]
+        trace: &139
+        - &76 [{id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &77 [{id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &78 [{id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &79 [{id: *20, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - &80 [{id: &93 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 4]
+        - [&81 {id: &94 {actor: B, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 5]
+        - [&82 {id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 6]
+        - [&83 {id: *22, position: 1, pauses_before: 0, is_uncontended: true}, 7]
+        - [&84 {id: *23, position: 1, pauses_before: 0, is_uncontended: true}, 8]
+        - [&85 {id: *24, position: 1, pauses_before: 0, is_uncontended: true}, 9]
+        - &86 [{id: *25, position: 1, pauses_before: 0, is_uncontended: true}, 10]
+        - &87 [{id: *26, position: 1, pauses_before: 0, is_uncontended: true}, 11]
         reached: 0
-        exchanges: &96 [&105 {slot: B, request: 'GET /parallel_reads?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &127 {slot: A, request: 'GET /parallel_reads?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
-        endings: &97 {A: *27, B: *28}
+        exchanges: &88 [&97 {slot: B, request: 'GET /parallel_reads?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, &119 {slot: A, request: 'GET /parallel_reads?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &89 {A: *27, B: *28}
         logs: {}
         state:
-          clock: {start: 1798703731.6885433, length: 0.06442594528198242}
+          clock: {start: 1798744046.2760954, length: 0.41539669036865234}
           changes:
           - table: *29
-            row: ["3", "1", "2", "2026-12-31 07:55:31.709252", null]
+            row: ["3", "1", "2", "2026-12-31 19:07:26.416131", null]
             count: 1
           - *30
           - *31
@@ -141,10 +141,10 @@ Checked:
         endings: *38
         logs: {}
         state:
-          clock: {start: 1798703731.7587614, length: 0.056346893310546875}
+          clock: {start: 1798744046.73783, length: 0.40407347679138184}
           changes:
           - table: *29
-            row: ["4", "1", "1", "2026-12-31 07:55:31.776722", null]
+            row: ["4", "1", "1", "2026-12-31 19:07:26.943838", null]
             count: 1
           - *30
           - *31
@@ -168,10 +168,10 @@ Checked:
           endings: *38
           logs: {}
           state:
-            clock: {start: 1798703732.8545172, length: 0.05422472953796387}
+            clock: {start: 1798744047.6717932, length: 0.28709983825683594}
             changes:
             - table: *29
-              row: ["7", "1", "1", "2026-12-31 07:55:32.872372", null]
+              row: ["7", "1", "1", "2026-12-31 19:07:27.762589", null]
               count: 1
             - *30
             - *31
@@ -203,10 +203,10 @@ Checked:
           - *51
           - *52
           - *53
-          - &67 [*54, 6]
-          - &68 [*55, 7]
-          - &69 [*56, 8]
-          - &70 [*57, 9]
+          - [*54, 6]
+          - [*55, 7]
+          - [*56, 8]
+          - [*57, 9]
           - [*58, 3]
           - [*59, 4]
           - [*60, 5]
@@ -217,10 +217,10 @@ Checked:
           endings: *38
           logs: {}
           state:
-            clock: {start: 1798703732.9180138, length: 0.04035615921020508}
+            clock: {start: 1798744047.9902024, length: 0.21896648406982422}
             changes:
             - table: *29
-              row: ["8", "1", "1", "2026-12-31 07:55:32.938939", null]
+              row: ["8", "1", "1", "2026-12-31 19:07:28.110886", null]
               count: 1
             - *30
             - *31
@@ -242,10 +242,10 @@ Checked:
           endings: *38
           logs: {}
           state:
-            clock: {start: 1798703732.9657795, length: 1.1551880836486816}
+            clock: {start: 1798744048.237486, length: 1.2467560768127441}
             changes:
             - table: *29
-              row: ["9", "1", "1", "2026-12-31 07:55:32.983038", null]
+              row: ["9", "1", "1", "2026-12-31 19:07:28.296237", null]
               count: 1
             - *30
             - *31
@@ -259,42 +259,18 @@ Checked:
       - Reference:
           plan: *33
           fault: null
-          steps:
-          - {slot: B, statement: *3, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *15, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *5, preamble: [], session: {Sql: 3}, stage: Delivered, reply: *6, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *4, preamble: [], session: {Sql: 5}, stage: Delivered, reply: *1, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *5, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *6, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *13, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *14, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *63, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *7, preamble: *8, session: {Sql: 3}, stage: Delivered, reply: *16, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}, {Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 10}, {Answered: 11}, {Ended: B}]
-          trace:
-          - [*64, 3]
-          - [*65, 4]
-          - [*66, 5]
-          - *67
-          - *68
-          - *69
-          - *70
-          - [*58, 0]
-          - [*59, 1]
-          - [*60, 2]
-          - *61
-          - *62
+          steps: *34
+          events: *35
+          trace: *36
           reached: 0
           exchanges: *37
           endings: *38
           logs: {}
           state:
-            clock: {start: 1798703734.1285243, length: 0.038005828857421875}
+            clock: {start: 1798744049.4979024, length: 0.07733678817749023}
             changes:
             - table: *29
-              row: ["10", "1", "1", "2026-12-31 07:55:34.150489", null]
+              row: ["10", "1", "1", "2026-12-31 19:07:29.542742", null]
               count: 1
             - *30
             - *31
@@ -306,44 +282,44 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: *71
+          plan: *63
           fault: null
           steps:
+          - *64
+          - *65
+          - *66
+          - *67
+          - *68
+          - *69
+          - *70
+          - *71
           - *72
           - *73
           - *74
           - *75
+          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 10}, {Answered: 11}, {Ended: A}]
+          trace:
           - *76
           - *77
           - *78
           - *79
           - *80
-          - *81
-          - *82
-          - *83
-          events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 10}, {Answered: 11}, {Ended: A}]
-          trace:
-          - *84
-          - *85
+          - [*81, 8]
+          - [*82, 9]
+          - [*83, 5]
+          - [*84, 6]
+          - [*85, 7]
           - *86
-          - [*87, 6]
-          - [*88, 7]
-          - [*89, 8]
-          - [*90, 9]
-          - [*91, 3]
-          - [*92, 4]
-          - [*93, 5]
-          - *94
-          - *95
+          - *87
           reached: 0
-          exchanges: *96
-          endings: *97
+          exchanges: *88
+          endings: *89
           logs: {}
           state:
-            clock: {start: 1798703734.174198, length: 0.0443415641784668}
+            clock: {start: 1798744049.5897932, length: 0.11820721626281738}
             changes:
             - table: *29
-              row: ["11", "1", "2", "2026-12-31 07:55:34.194286", null]
+              row: ["11", "1", "2", "2026-12-31 19:07:29.628337", null]
               count: 1
             - *30
             - *31
@@ -356,51 +332,51 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &106 {order: [A, B], pauses: [*98], swaps_workers: false}
+            plan: &98 {order: [A, B], pauses: [*90], swaps_workers: false}
             fault: null
-            steps: &107
+            steps: &99
             - *39
             - *40
             - *41
             - *45
             - *46
-            - &112 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &104 {slot: B, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *43
             - *44
-            - &113 {slot: B, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *13, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &114 {slot: B, statement: *14, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &115 {slot: B, statement: *99, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &105 {slot: B, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *13, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &106 {slot: B, statement: *14, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &107 {slot: B, statement: *91, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *50
             - *47
             - *48
-            events: &108 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}, {Answered: 4}, {Answered: 12}, {Answered: 13}, {Ended: A}]
-            trace: &109
+            events: &100 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: B}, {Answered: 4}, {Answered: 12}, {Answered: 13}, {Ended: A}]
+            trace: &101
             - *51
             - *52
             - *53
-            - *100
-            - [&117 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [&118 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [&119 {id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 7]
-            - [&120 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 8]
-            - [&121 {id: *101, position: 1, pauses_before: 1, is_uncontended: false}, 9]
-            - [&124 {id: *102, position: 1, pauses_before: 1, is_uncontended: false}, 10]
-            - [&125 {id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 11]
-            - [{id: *98, position: 0, pauses_before: 1, is_uncontended: true}, 4]
-            - [&122 {id: *103, position: 0, pauses_before: 1, is_uncontended: true}, 12]
-            - [&123 {id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 13]
+            - *92
+            - [&109 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&110 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [&111 {id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - [&112 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 8]
+            - [&113 {id: *93, position: 1, pauses_before: 1, is_uncontended: false}, 9]
+            - [&116 {id: *94, position: 1, pauses_before: 1, is_uncontended: false}, 10]
+            - [&117 {id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 11]
+            - [{id: *90, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            - [&114 {id: *95, position: 0, pauses_before: 1, is_uncontended: true}, 12]
+            - [&115 {id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: &110 [*104, *105]
-            endings: &111 {A: *28, B: *28}
+            exchanges: &102 [*96, *97]
+            endings: &103 {A: *28, B: *28}
             logs: {}
             state:
-              clock: {start: 1798703731.8248472, length: 0.05846405029296875}
+              clock: {start: 1798744047.2251463, length: 0.3095850944519043}
               changes:
               - table: *29
-                row: ["5", "1", "2", "2026-12-31 07:55:31.868591", null]
+                row: ["5", "1", "2", "2026-12-31 19:07:27.459794", null]
                 count: 1
               - table: *29
-                row: ["6", "1", "1", "2026-12-31 07:55:31.846814", null]
+                row: ["6", "1", "1", "2026-12-31 19:07:27.342105", null]
                 count: 1
               - *30
               - *31
@@ -413,23 +389,23 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *106
+          - plan: *98
             fault: null
-            steps: *107
-            events: *108
-            trace: *109
+            steps: *99
+            events: *100
+            trace: *101
             reached: 1
-            exchanges: *110
-            endings: *111
+            exchanges: *102
+            endings: *103
             logs: {}
             state:
-              clock: {start: 1798703734.2258127, length: 0.052217960357666016}
+              clock: {start: 1798744049.741481, length: 0.13582134246826172}
               changes:
               - table: *29
-                row: ["12", "1", "2", "2026-12-31 07:55:34.26333", null]
+                row: ["12", "1", "2", "2026-12-31 19:07:29.84676", null]
                 count: 1
               - table: *29
-                row: ["13", "1", "1", "2026-12-31 07:55:34.243745", null]
+                row: ["13", "1", "1", "2026-12-31 19:07:29.786423", null]
                 count: 1
               - *30
               - *31
@@ -443,9 +419,10 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *25, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*103], swaps_workers: false}
+            plan: {order: [A, B], pauses: [*95], swaps_workers: false}
             fault: null
             steps:
             - *39
@@ -454,42 +431,42 @@ Checked:
             - *45
             - *46
             - *47
-            - *112
+            - *104
             - *43
             - *44
-            - *113
-            - *114
+            - *105
+            - *106
             - *48
-            - *115
+            - *107
             - *50
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Waited: 10}, {Answered: 5}, {Answered: 11}, {Answered: 10}, {Ended: A}, {Answered: 12}, {Answered: 13}, {Ended: B}]
             trace:
             - *51
             - *52
             - *53
-            - *100
-            - *116
-            - [*117, 6]
-            - [*118, 7]
-            - [*119, 8]
-            - [*120, 9]
-            - [*121, 10]
-            - [*122, 5]
-            - &126 [*123, 11]
-            - [{id: *102, position: 1, pauses_before: 1, is_uncontended: true}, 12]
+            - *92
+            - *108
+            - [*109, 6]
+            - [*110, 7]
+            - [*111, 8]
+            - [*112, 9]
+            - [*113, 10]
+            - [*114, 5]
+            - &118 [*115, 11]
+            - [{id: *94, position: 1, pauses_before: 1, is_uncontended: true}, 12]
             - [{id: *21, position: 1, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: *110
-            endings: *111
+            exchanges: *102
+            endings: *103
             logs: {}
             state:
-              clock: {start: 1798703734.2871866, length: 0.07184982299804688}
+              clock: {start: 1798744050.0575845, length: 0.173600435256958}
               changes:
               - table: *29
-                row: ["14", "1", "1", "2026-12-31 07:55:34.304364", null]
+                row: ["15", "1", "1", "2026-12-31 19:07:30.115443", null]
                 count: 1
               - table: *29
-                row: ["15", "1", "2", "2026-12-31 07:55:34.324319", null]
+                row: ["16", "1", "2", "2026-12-31 19:07:30.15773", null]
                 count: 1
               - *30
               - *31
@@ -513,12 +490,12 @@ Checked:
             - *39
             - *40
             - *41
-            - *112
+            - *104
             - *43
             - *44
             - {slot: B, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *13, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *14, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *99, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: B, statement: *91, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *7, preamble: *8, session: {Sql: 3}, stage: Delivered, reply: *16, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -526,25 +503,25 @@ Checked:
             trace:
             - *51
             - *52
-            - [*117, 3]
-            - [*118, 4]
-            - [*119, 5]
-            - [*120, 6]
-            - [*121, 7]
-            - [*124, 8]
-            - [*125, 9]
+            - [*109, 3]
+            - [*110, 4]
+            - [*111, 5]
+            - [*112, 6]
+            - [*113, 7]
+            - [*116, 8]
+            - [*117, 9]
             - [{id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             - [{id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 10]
-            - *126
+            - *118
             reached: 1
-            exchanges: [*127, *105]
-            endings: *97
+            exchanges: [*119, *97]
+            endings: *89
             logs: {}
             state:
-              clock: {start: 1798703734.43818, length: 0.04740285873413086}
+              clock: {start: 1798744050.4136508, length: 0.08374643325805664}
               changes:
               - table: *29
-                row: ["18", "1", "2", "2026-12-31 07:55:34.471005", null]
+                row: ["19", "1", "2", "2026-12-31 19:07:30.474812", null]
                 count: 1
               - *30
               - *31
@@ -562,51 +539,51 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*101], swaps_workers: false}
+            plan: {order: [B, A], pauses: [*93], swaps_workers: false}
             fault: null
             steps:
+            - *64
+            - *65
+            - *66
+            - *67
+            - *68
+            - &121 {slot: A, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *70
+            - *71
+            - &122 {slot: A, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *13, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &123 {slot: A, statement: *14, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &124 {slot: A, statement: *120, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *75
             - *72
             - *73
-            - *74
-            - *78
-            - *79
-            - &129 {slot: A, statement: *3, preamble: [], session: {Sql: 4}, stage: Delivered, reply: *1, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *76
-            - *77
-            - &130 {slot: A, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *13, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &131 {slot: A, statement: *14, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &132 {slot: A, statement: *63, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *83
-            - *80
-            - *81
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Paused: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Answered: 10}, {Answered: 11}, {Ended: A}, {Answered: 4}, {Answered: 12}, {Answered: 13}, {Ended: B}]
             trace:
-            - *84
-            - *85
-            - *86
-            - *128
-            - [&134 {id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [&135 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 6]
-            - [&136 {id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 7]
-            - [&137 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 8]
-            - [&138 {id: *98, position: 1, pauses_before: 1, is_uncontended: false}, 9]
-            - [&142 {id: *103, position: 1, pauses_before: 1, is_uncontended: false}, 10]
-            - [&143 {id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 11]
-            - [{id: *101, position: 0, pauses_before: 1, is_uncontended: true}, 4]
-            - [&139 {id: *102, position: 0, pauses_before: 1, is_uncontended: true}, 12]
-            - [&140 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 13]
+            - *76
+            - *77
+            - *78
+            - *79
+            - [&125 {id: *22, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [&126 {id: *23, position: 1, pauses_before: 1, is_uncontended: false}, 6]
+            - [&127 {id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 7]
+            - [&128 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 8]
+            - [&129 {id: *90, position: 1, pauses_before: 1, is_uncontended: false}, 9]
+            - [&133 {id: *95, position: 1, pauses_before: 1, is_uncontended: false}, 10]
+            - [&134 {id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 11]
+            - [{id: *93, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            - [&130 {id: *94, position: 0, pauses_before: 1, is_uncontended: true}, 12]
+            - [&131 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: &141 [*105, *104]
-            endings: *111
+            exchanges: &132 [*97, *96]
+            endings: *103
             logs: {}
             state:
-              clock: {start: 1798703734.5510762, length: 0.047332763671875}
+              clock: {start: 1798744050.6167915, length: 0.09042906761169434}
               changes:
               - table: *29
-                row: ["20", "1", "1", "2026-12-31 07:55:34.586948", null]
+                row: ["21", "1", "1", "2026-12-31 19:07:30.679637", null]
                 count: 1
               - table: *29
-                row: ["21", "1", "2", "2026-12-31 07:55:34.567312", null]
+                row: ["22", "1", "2", "2026-12-31 19:07:30.644987", null]
                 count: 1
               - *30
               - *31
@@ -624,51 +601,51 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*102], swaps_workers: false}
+            plan: {order: [B, A], pauses: [*94], swaps_workers: false}
             fault: null
             steps:
+            - *64
+            - *65
+            - *66
+            - *67
+            - *68
             - *72
+            - *121
+            - *70
+            - *71
+            - *122
+            - *123
             - *73
-            - *74
+            - *124
+            - *75
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Waited: 10}, {Answered: 5}, {Answered: 11}, {Answered: 10}, {Ended: B}, {Answered: 12}, {Answered: 13}, {Ended: A}]
+            trace:
+            - *76
+            - *77
             - *78
             - *79
             - *80
-            - *129
-            - *76
-            - *77
-            - *130
-            - *131
-            - *81
-            - *132
-            - *83
-            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Paused: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Waited: 10}, {Answered: 5}, {Answered: 11}, {Answered: 10}, {Ended: B}, {Answered: 12}, {Answered: 13}, {Ended: A}]
-            trace:
-            - *84
-            - *85
-            - *86
-            - *128
-            - *133
-            - [*134, 6]
-            - [*135, 7]
-            - [*136, 8]
-            - [*137, 9]
-            - [*138, 10]
-            - [*139, 5]
-            - &144 [*140, 11]
-            - [{id: *103, position: 1, pauses_before: 1, is_uncontended: true}, 12]
+            - [*125, 6]
+            - [*126, 7]
+            - [*127, 8]
+            - [*128, 9]
+            - [*129, 10]
+            - [*130, 5]
+            - &135 [*131, 11]
+            - [{id: *95, position: 1, pauses_before: 1, is_uncontended: true}, 12]
             - [{id: *26, position: 1, pauses_before: 1, is_uncontended: true}, 13]
             reached: 1
-            exchanges: *141
-            endings: *111
+            exchanges: *132
+            endings: *103
             logs: {}
             state:
-              clock: {start: 1798703734.6083753, length: 0.08614444732666016}
+              clock: {start: 1798744050.7239556, length: 0.11973381042480469}
               changes:
               - table: *29
-                row: ["22", "1", "2", "2026-12-31 07:55:34.628637", null]
+                row: ["23", "1", "2", "2026-12-31 19:07:30.760186", null]
                 count: 1
               - table: *29
-                row: ["23", "1", "1", "2026-12-31 07:55:34.656001", null]
+                row: ["24", "1", "1", "2026-12-31 19:07:30.792133", null]
                 count: 1
               - *30
               - *31
@@ -689,41 +666,41 @@ Checked:
             plan: {order: [B, A], pauses: [*19], swaps_workers: false}
             fault: null
             steps:
-            - *72
-            - *73
-            - *74
-            - *129
-            - *76
-            - *77
+            - *64
+            - *65
+            - *66
+            - *121
+            - *70
+            - *71
             - {slot: A, statement: *7, preamble: *8, session: {Sql: 6}, stage: Delivered, reply: *13, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: *14, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *63, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *120, preamble: [], session: {Sql: 6}, stage: Delivered, reply: *2, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 6}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *7, preamble: *8, session: {Sql: 3}, stage: Delivered, reply: *16, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 3}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Answered: 8}, {Answered: 9}, {Ended: A}, {Answered: 2}, {Answered: 10}, {Answered: 11}, {Ended: B}]
             trace:
-            - *84
-            - *85
-            - [*134, 3]
-            - [*135, 4]
-            - [*136, 5]
-            - [*137, 6]
-            - [*138, 7]
-            - [*142, 8]
-            - [*143, 9]
+            - *76
+            - *77
+            - [*125, 3]
+            - [*126, 4]
+            - [*127, 5]
+            - [*128, 6]
+            - [*129, 7]
+            - [*133, 8]
+            - [*134, 9]
             - [{id: *19, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             - [{id: *20, position: 0, pauses_before: 1, is_uncontended: true}, 10]
-            - *144
+            - *135
             reached: 1
-            exchanges: [*145, *104]
+            exchanges: [*136, *96]
             endings: *38
             logs: {}
             state:
-              clock: {start: 1798703734.779795, length: 0.05022621154785156}
+              clock: {start: 1798744050.9671254, length: 0.0643775463104248}
               changes:
               - table: *29
-                row: ["26", "1", "1", "2026-12-31 07:55:34.816105", null]
+                row: ["27", "1", "1", "2026-12-31 19:07:31.010259", null]
                 count: 1
               - *30
               - *31
@@ -750,10 +727,10 @@ Checked:
           endings: *38
           logs: {}
           state:
-            clock: {start: 1798703735.688185, length: 0.06085777282714844}
+            clock: {start: 1798744056.959512, length: 0.3466911315917969}
             changes:
             - table: *29
-              row: ["36", "1", "1", "2026-12-31 07:55:35.708005", null]
+              row: ["38", "1", "1", "2026-12-31 19:07:37.063558", null]
               count: 1
             - *30
             - *31
@@ -765,20 +742,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: *71
+          plan: *63
           fault: null
-          steps: *146
-          events: *147
-          trace: *148
+          steps: *137
+          events: *138
+          trace: *139
           reached: 0
-          exchanges: *96
-          endings: *97
+          exchanges: *88
+          endings: *89
           logs: {}
           state:
-            clock: {start: 1798703735.759306, length: 0.05674242973327637}
+            clock: {start: 1798744057.4087985, length: 0.18972992897033691}
             changes:
             - table: *29
-              row: ["37", "1", "2", "2026-12-31 07:55:35.78015", null]
+              row: ["39", "1", "2", "2026-12-31 19:07:37.464561", null]
               count: 1
             - *30
             - *31

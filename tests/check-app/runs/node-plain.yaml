@@ -1,41 +1,56 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [bookings, orders, products, redemptions], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [bookings, orders, products, redemptions]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {bookings: ["1:id"], orders: ["1:id"], products: ["1:id"], redemptions: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &21 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &35
-        - &21 {slot: A, statement: &2 {Sql: [[SELECT stock FROM products WHERE id = $1, ["1"]]]}, preamble: &3 [BEGIN ISOLATION LEVEL READ COMMITTED], session: {Sql: 1}, stage: Delivered, reply: &8 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &22 {slot: A, statement: &9 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &23 {slot: A, statement: &65 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &24 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *2, preamble: *3, session: {Sql: 2}, stage: Delivered, reply: &10 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &41 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &36 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &37
-        - &53 [{id: &13 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &60 [{id: &25 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &61 [{id: &26 {actor: A, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [{id: &14 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: &11 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: &12 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        steps: &22
+        - &27 {slot: A, statement: &2 {Sql: [[SELECT stock FROM products WHERE id = $1, ["1"]]]}, preamble: &3 [BEGIN ISOLATION LEVEL READ COMMITTED], session: {Sql: 1}, stage: Delivered, reply: &8 {Rows: {columns: [stock], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &29 {slot: A, statement: &9 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &30 {slot: A, statement: &71 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &31 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &28 {slot: B, statement: *2, preamble: *3, session: {Sql: 2}, stage: Delivered, reply: &10 {Rows: {columns: [stock], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &32 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &23 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &24
+        - &33 [{id: &13 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &64 [&34 {id: &49 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &65 [&35 {id: &52 {actor: A, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&36 {id: &14 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&37 {id: &11 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &38 [{id: &12 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &38 [&27 {slot: A, request: 'GET /plain?buyer=1', status: 200, location: null, is_dropped: false, body: []}, {slot: B, request: 'GET /plain?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &39 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &25 [&53 {slot: A, request: 'GET /plain?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: B, request: 'GET /plain?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &26 {A: &16 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798583729.550759, length: 0.3031158447265625}
+          clock: {start: 1798744018.1285765, length: 0.30729198455810547}
           changes:
           - table: &17
               name: orders
               columns: [&4 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, &5 {name: created_at, is_key: false, data_type: "", is_generated: false}, &6 {name: updated_at, is_key: false, data_type: "", is_generated: false}]
               quoted: public.orders
               is_view: false
-            row: ["2", "1", "1", "2026-12-29 22:35:29.657297", null]
+            row: ["2", "1", "1", "2026-12-31 19:06:58.2256", null]
             count: 1
           - &18
             table: &7
@@ -53,35 +68,35 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &20 [13360, 18191, 21505, 22022, 32969, 33217, 33261, 35125, 35183, 35269, 38123, 38573, 38737, 39065, 39131, 41657, 44649, 44697, 44989, 45593, 46557, 46779]
+          ports: &20 [14493, 20220, 21725, 21844, 32803, 32885, 33313, 33897, 36509, 36991, 37807, 38025, 38185, 38271, 38377, 39429, 39713, 40551, 44441, 44623, 46231, 46483]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &39 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &87
-        - &28 {slot: B, statement: *2, preamble: *3, session: {Sql: 1}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &29 {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &30 {slot: B, statement: &40 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &31 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &85
+        - &69 {slot: B, statement: *2, preamble: *3, session: {Sql: 1}, stage: Delivered, reply: *8, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &70 {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &73 {slot: B, statement: &40 {Sql: [['INSERT INTO orders (product_id, buyer) VALUES (1, $1)', ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &74 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: *3, session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &66 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &88 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace: &89
-        - &67 [&42 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &71 [&43 {id: &32 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &72 [&44 {id: &33 {actor: B, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&45 {id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&46 {id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &47 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &72 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &86 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &87
+        - &75 [&41 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &79 [&42 {id: &50 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &80 [&43 {id: &51 {actor: B, label: 3972855784, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&44 {id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&45 {id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &46 [{id: *14, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &90 [&34 {slot: B, request: 'GET /plain?buyer=2', status: 200, location: null, is_dropped: false, body: []}, &48 {slot: A, request: 'GET /plain?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &49 {A: *15, B: *16}
+        exchanges: &47 [&54 {slot: B, request: 'GET /plain?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: 'GET /plain?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &48 {A: *15, B: *16}
         logs: {}
         state:
-          clock: {start: 1798583729.8839285, length: 0.2509493827819824}
+          clock: {start: 1798744018.4911852, length: 0.2547948360443115}
           changes:
           - table: *17
-            row: ["3", "1", "2", "2026-12-29 22:35:29.960693", null]
+            row: ["3", "1", "2", "2026-12-31 19:06:58.596582", null]
             count: 1
           - *18
           - *19
@@ -92,76 +107,20 @@ Checked:
           ports: *20
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *21
         fault: null
-        steps: &77
-        - *21
-        - *22
-        - *23
-        - *24
-        events: &78 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &79 [[{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *25, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *26, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *14, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
+        steps: *22
+        events: *23
+        trace: *24
         reached: 0
-        exchanges: &80 [*27]
-        endings: &81 {A: *16}
+        exchanges: *25
+        endings: *26
         logs: {}
         state:
-          clock: {start: 1798583730.1637383, length: 0.1254899501800537}
+          clock: {start: 1798744018.7769208, length: 0.2650327682495117}
           changes:
           - table: *17
-            row: ["4", "1", "1", "2026-12-29 22:35:30.227235", null]
-            count: 1
-          - *18
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &82
-        - *28
-        - *29
-        - *30
-        - *31
-        events: &83 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &84 [[{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *32, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *33, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
-        reached: 0
-        exchanges: &85 [*34]
-        endings: &86 {B: *16}
-        logs: {}
-        state:
-          clock: {start: 1798583730.317722, length: 0.1113729476928711}
-          changes:
-          - table: *17
-            row: ["5", "1", "2", "2026-12-29 22:35:30.376226", null]
-            count: 1
-          - *18
-          - *19
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *20
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *35
-        events: *36
-        trace: *37
-        reached: 0
-        exchanges: *38
-        endings: *39
-        logs: {}
-        state:
-          clock: {start: 1798583730.4776404, length: 0.17705845832824707}
-          changes:
-          - table: *17
-            row: ["6", "1", "1", "2026-12-29 22:35:30.54504", null]
+            row: ["4", "1", "1", "2026-12-31 19:06:58.842376", null]
             count: 1
           - *18
           - *19
@@ -175,20 +134,20 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583730.8530874, length: 0.19933247566223145}
+            clock: {start: 1798744019.853211, length: 0.12827348709106445}
             changes:
             - table: *17
-              row: ["9", "1", "1", "2026-12-29 22:35:30.90005", null]
+              row: ["7", "1", "1", "2026-12-31 19:06:59.910498", null]
               count: 1
             - *18
             - *19
@@ -200,20 +159,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583731.0839715, length: 0.10301566123962402}
+            clock: {start: 1798744020.001789, length: 0.08373761177062988}
             changes:
             - table: *17
-              row: ["10", "1", "1", "2026-12-29 22:35:31.124302", null]
+              row: ["8", "1", "1", "2026-12-31 19:07:00.040428", null]
               count: 1
             - *18
             - *19
@@ -225,20 +184,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *21
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583731.2028701, length: 1.2409660816192627}
+            clock: {start: 1798744020.1047585, length: 1.2699816226959229}
             changes:
             - table: *17
-              row: ["11", "1", "1", "2026-12-29 22:35:31.233611", null]
+              row: ["9", "1", "1", "2026-12-31 19:07:00.143111", null]
               count: 1
             - *18
             - *19
@@ -250,57 +209,69 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *35
-          events: *36
-          trace: *37
-          reached: 0
-          exchanges: *38
-          endings: *39
-          logs: {}
-          state:
-            clock: {start: 1798583732.4676628, length: 0.0768275260925293}
-            changes:
-            - table: *17
-              row: ["12", "1", "1", "2026-12-29 22:35:32.498636", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *21
           fault: null
           steps:
-          - {slot: A, statement: *2, preamble: *3, session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &50 {slot: B, statement: *2, preamble: *3, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &51 {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - &52 {slot: B, statement: *40, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - *41
-          - *24
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 0}, {Answered: 5}, {Ended: A}]
+          - *27
+          - *28
+          - *29
+          - *30
+          - *31
+          - *32
+          events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
           trace:
-          - [*42, 1]
-          - [*43, 2]
-          - [*44, 3]
-          - [*45, 4]
-          - [*46, 0]
-          - *47
+          - *33
+          - [*34, 2]
+          - [*35, 3]
+          - [*36, 4]
+          - [*37, 1]
+          - *38
           reached: 0
-          exchanges: [*48, *34]
-          endings: *49
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583732.5648737, length: 0.12204170227050781}
+            clock: {start: 1798744021.3997343, length: 0.4886813163757324}
             changes:
             - table: *17
-              row: ["13", "1", "2", "2026-12-29 22:35:32.627999", null]
+              row: ["10", "1", "1", "2026-12-31 19:07:01.575528", null]
+              count: 1
+            - *18
+            - *19
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *20
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *39
+          fault: null
+          steps:
+          - {slot: A, statement: *2, preamble: *3, session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *2, preamble: *3, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: *40, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 0}, {Answered: 5}, {Ended: A}]
+          trace:
+          - [*41, 1]
+          - [*42, 2]
+          - [*43, 3]
+          - [*44, 4]
+          - [*45, 0]
+          - *46
+          reached: 0
+          exchanges: *47
+          endings: *48
+          logs: {}
+          state:
+            clock: {start: 1798744021.9513538, length: 0.3719303607940674}
+            changes:
+            - table: *17
+              row: ["11", "1", "2", "2026-12-31 19:07:02.154362", null]
               count: 1
             - *18
             - *19
@@ -313,39 +284,39 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &54 {order: [A, B], pauses: [*25]}
+            plan: &55 {order: [A, B], pauses: [*49], swaps_workers: false}
             fault: null
-            steps: &55
-            - *21
-            - *22
-            - *50
-            - *51
-            - *52
-            - *41
-            - *23
-            - *24
-            events: &56 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace: &57
-            - *53
-            - [&62 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&63 {id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            steps: &56
+            - *27
+            - *29
+            - &61 {slot: B, statement: *2, preamble: *3, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &62 {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &63 {slot: B, statement: *40, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *32
+            - *30
+            - *31
+            events: &57 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace: &58
+            - *33
+            - [&66 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&67 {id: *50, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *51, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *26, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&64 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - [{id: *49, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *52, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&68 {id: *14, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: &58 [*27, *34]
-            endings: &59 {A: *16, B: *16}
+            exchanges: &59 [*53, *54]
+            endings: &60 {A: *16, B: *16}
             logs: {}
             state:
-              clock: {start: 1798583730.6794848, length: 0.15352702140808105}
+              clock: {start: 1798744019.095774, length: 0.1958925724029541}
               changes:
               - table: *17
-                row: ["7", "1", "2", "2026-12-29 22:35:30.783819", null]
+                row: ["5", "1", "2", "2026-12-31 19:06:59.248758", null]
                 count: 1
               - table: *17
-                row: ["8", "1", "1", "2026-12-29 22:35:30.710537", null]
+                row: ["6", "1", "1", "2026-12-31 19:06:59.164783", null]
                 count: 1
               - *18
               - *19
@@ -358,23 +329,23 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *54
+          - plan: *55
             fault: null
-            steps: *55
-            events: *56
-            trace: *57
+            steps: *56
+            events: *57
+            trace: *58
             reached: 1
-            exchanges: *58
-            endings: *59
+            exchanges: *59
+            endings: *60
             logs: {}
             state:
-              clock: {start: 1798583732.7042816, length: 0.10009050369262695}
+              clock: {start: 1798744022.3752773, length: 0.3410201072692871}
               changes:
               - table: *17
-                row: ["14", "1", "2", "2026-12-29 22:35:32.771008", null]
+                row: ["12", "1", "2", "2026-12-31 19:07:02.623719", null]
                 count: 1
               - table: *17
-                row: ["15", "1", "1", "2026-12-29 22:35:32.736047", null]
+                row: ["13", "1", "1", "2026-12-31 19:07:02.49684", null]
                 count: 1
               - *18
               - *19
@@ -388,41 +359,42 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *13, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*14]}
+            plan: {order: [A, B], pauses: [*14], swaps_workers: false}
             fault: null
             steps:
-            - *21
-            - *22
-            - *23
-            - *24
-            - *50
-            - *51
-            - *52
-            - *41
+            - *27
+            - *29
+            - *30
+            - *31
+            - *61
+            - *62
+            - *63
+            - *32
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
-            - *53
-            - *60
-            - *61
-            - [*62, 4]
-            - [*63, 5]
-            - [*64, 3]
-            - [{id: *33, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - *33
+            - *64
+            - *65
+            - [*66, 4]
+            - [*67, 5]
+            - [*68, 3]
+            - [{id: *51, position: 1, pauses_before: 1, is_uncontended: true}, 6]
             - [{id: *12, position: 1, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: *58
-            endings: *59
+            exchanges: *59
+            endings: *60
             logs: {}
             state:
-              clock: {start: 1798583732.82376, length: 0.15909028053283691}
+              clock: {start: 1798744022.7722647, length: 0.26773571968078613}
               changes:
               - table: *17
-                row: ["16", "1", "1", "2026-12-29 22:35:32.870044", null]
+                row: ["14", "1", "1", "2026-12-31 19:07:02.847411", null]
                 count: 1
               - table: *17
-                row: ["17", "1", "2", "2026-12-29 22:35:32.92314", null]
+                row: ["15", "1", "2", "2026-12-31 19:07:02.993813", null]
                 count: 1
               - *18
               - *19
@@ -440,89 +412,39 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*32]}
+            plan: {order: [B, A], pauses: [*50], swaps_workers: false}
             fault: null
             steps:
-            - *28
-            - *29
-            - &68 {slot: A, statement: *2, preamble: *3, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &69 {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &70 {slot: A, statement: *65, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *66
-            - *30
-            - *31
-            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: B}]
-            trace:
-            - *67
-            - [&73 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&74 {id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *32, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&75 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 7]
-            reached: 1
-            exchanges: &76 [*34, *27]
-            endings: *59
-            logs: {}
-            state:
-              clock: {start: 1798583733.0134933, length: 0.21715998649597168}
-              changes:
-              - table: *17
-                row: ["18", "1", "1", "2026-12-29 22:35:33.10562", null]
-                count: 1
-              - table: *17
-                row: ["19", "1", "2", "2026-12-29 22:35:33.059034", null]
-                count: 1
-              - *18
-              - *19
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *20
-              delay_queues: []
-              has_unread_keys: false
-          number: 3
-          replays: []
-          controls: []
-          has_late_job: false
-          count: 1
-      - Schedule:
-          run:
-            plan: {order: [B, A], pauses: [*12]}
-            fault: null
-            steps:
-            - *28
-            - *29
-            - *30
-            - *31
-            - *68
             - *69
             - *70
-            - *66
-            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace:
-            - *67
-            - *71
+            - &76 {slot: A, statement: *2, preamble: *3, session: {Sql: 2}, stage: Delivered, reply: *8, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &77 {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &78 {slot: A, statement: *71, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *72
-            - [*73, 4]
-            - [*74, 5]
-            - [*75, 3]
-            - [{id: *26, position: 1, pauses_before: 1, is_uncontended: true}, 6]
-            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            - *73
+            - *74
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: B}]
+            trace:
+            - *75
+            - [&81 {id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&82 {id: *49, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *52, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 5]
+            - [{id: *50, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *51, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&83 {id: *12, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: *76
-            endings: *59
+            exchanges: &84 [*54, *53]
+            endings: *60
             logs: {}
             state:
-              clock: {start: 1798583733.2484012, length: 0.2032308578491211}
+              clock: {start: 1798744023.5769794, length: 0.35575437545776367}
               changes:
               - table: *17
-                row: ["20", "1", "2", "2026-12-29 22:35:33.295082", null]
+                row: ["18", "1", "1", "2026-12-31 19:07:03.811616", null]
                 count: 1
               - table: *17
-                row: ["21", "1", "1", "2026-12-29 22:35:33.39021", null]
+                row: ["19", "1", "2", "2026-12-31 19:07:03.697178", null]
                 count: 1
               - *18
               - *19
@@ -537,22 +459,72 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*12], swaps_workers: false}
+            fault: null
+            steps:
+            - *69
+            - *70
+            - *73
+            - *74
+            - *76
+            - *77
+            - *78
+            - *72
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace:
+            - *75
+            - *79
+            - *80
+            - [*81, 4]
+            - [*82, 5]
+            - [*83, 3]
+            - [{id: *52, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [{id: *14, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            reached: 1
+            exchanges: *84
+            endings: *60
+            logs: {}
+            state:
+              clock: {start: 1798744024.2064934, length: 0.45197057723999023}
+              changes:
+              - table: *17
+                row: ["20", "1", "2", "2026-12-31 19:07:04.363784", null]
+                count: 1
+              - table: *17
+                row: ["21", "1", "1", "2026-12-31 19:07:04.572877", null]
+                count: 1
+              - *18
+              - *19
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *20
+              delay_queues: []
+              has_unread_keys: false
+          number: 5
+          replays: []
+          controls: []
+          has_late_job: false
           count: 2
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: *21
           fault: null
-          steps: *77
-          events: *78
-          trace: *79
+          steps: *22
+          events: *23
+          trace: *24
           reached: 0
-          exchanges: *80
-          endings: *81
+          exchanges: *25
+          endings: *26
           logs: {}
           state:
-            clock: {start: 1798583734.8536692, length: 0.0615847110748291}
+            clock: {start: 1798744031.0246649, length: 0.31908106803894043}
             changes:
             - table: *17
-              row: ["32", "1", "1", "2026-12-29 22:35:34.877734", null]
+              row: ["32", "1", "1", "2026-12-31 19:07:11.123977", null]
               count: 1
             - *18
             - *19
@@ -564,70 +536,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *39
           fault: null
-          steps: *35
-          events: *36
-          trace: *37
+          steps: *85
+          events: *86
+          trace: *87
           reached: 0
-          exchanges: *38
-          endings: *39
+          exchanges: *47
+          endings: *48
           logs: {}
           state:
-            clock: {start: 1798583734.9332967, length: 0.11020708084106445}
+            clock: {start: 1798744031.4077709, length: 0.31246423721313477}
             changes:
             - table: *17
-              row: ["33", "1", "1", "2026-12-29 22:35:34.94788", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps: *82
-          events: *83
-          trace: *84
-          reached: 0
-          exchanges: *85
-          endings: *86
-          logs: {}
-          state:
-            clock: {start: 1798583735.0569804, length: 0.026935815811157227}
-            changes:
-            - table: *17
-              row: ["34", "1", "2", "2026-12-29 22:35:35.074099", null]
-              count: 1
-            - *18
-            - *19
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *20
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps: *87
-          events: *88
-          trace: *89
-          reached: 0
-          exchanges: *90
-          endings: *49
-          logs: {}
-          state:
-            clock: {start: 1798583735.093759, length: 0.06510019302368164}
-            changes:
-            - table: *17
-              row: ["35", "1", "2", "2026-12-29 22:35:35.120312", null]
+              row: ["33", "1", "2", "2026-12-31 19:07:11.525139", null]
               count: 1
             - *18
             - *19
@@ -640,4 +562,5 @@ Checked:
             has_unread_keys: false
     follow_ups: [[race, 1, {window_end: COMMIT, sources: {was_tried: true, traces: [], naming_table: []}, fix: {Tried: [{ForUpdate: 1062175547}, {Verified: {schedules: 6, errors: []}}]}}]]
   unchecked: []
+  independent: []
   aborted: null

@@ -1,41 +1,56 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [bookings, orders, products, redemptions], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [bookings, orders, products, redemptions]
+    indirect: []
+    routines: []
+    committing: []
+    compound: []
+    notifying: []
+    triggered: []
+    deferred: {}
+    unique: {bookings: ["1:id"], orders: ["1:id"], products: ["1:id"], redemptions: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [6, 0], missed: [0, 0], pending: [0, 10]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &20 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &34
-        - &20 {slot: A, statement: &2 {Sql: [['SELECT stock FROM products WHERE id = $1 ', ["1"]]]}, preamble: [begin], session: {Sql: 1}, stage: Delivered, reply: &7 {Rows: {columns: [], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &21 {slot: A, statement: &8 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &22 {slot: A, statement: &72 {Sql: [[INSERT INTO orders (buyer) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &23 {slot: A, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &39 {slot: B, statement: *2, preamble: [begin], session: {Sql: 2}, stage: Delivered, reply: &9 {Rows: {columns: [], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &40 {slot: B, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &35 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
-        trace: &36
-        - &41 [{id: &12 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &47 [&42 {id: &24 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &68 [&43 {id: &25 {actor: A, label: 466020161, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&44 {id: &13 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&45 {id: &10 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &46 [{id: &11 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        steps: &21
+        - &26 {slot: A, statement: &2 {Sql: [['SELECT stock FROM products WHERE id = $1 ', ["1"]]]}, preamble: [begin], session: {Sql: 1}, stage: Delivered, reply: &7 {Rows: {columns: [], first: ["1"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &28 {slot: A, statement: &8 {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["0"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &1 {Written: {matched: 1, changed: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &29 {slot: A, statement: &67 {Sql: [[INSERT INTO orders (buyer) VALUES ($1), ["1"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &30 {slot: A, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &27 {slot: B, statement: *2, preamble: [begin], session: {Sql: 2}, stage: Delivered, reply: &9 {Rows: {columns: [], first: ["0"], count: 1}}, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &31 {slot: B, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &22 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Answered: 5}, {Ended: B}]
+        trace: &23
+        - &32 [{id: &12 {actor: A, label: 1062175547, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &60 [&33 {id: &44 {actor: A, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &61 [&34 {id: &48 {actor: A, label: 466020161, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [&35 {id: &13 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&36 {id: &10 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &37 [{id: &11 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &37 [&26 {slot: A, request: 'GET /postgresjs_plain?buyer=1', status: 200, location: null, is_dropped: false, body: []}, {slot: B, request: 'GET /postgresjs_plain?buyer=2', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &38 {A: &15 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &14 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
+        exchanges: &24 [&49 {slot: A, request: 'GET /postgresjs_plain?buyer=1', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: B, request: 'GET /postgresjs_plain?buyer=2', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &25 {A: &15 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: &14 {has_succeeded: false, exit: {Code: 22}, stdout: "", stderr: "curl: (22) The requested URL returned error: 409\n"}}
         logs: {}
         state:
-          clock: {start: 1798583550.0839615, length: 0.17691755294799805}
+          clock: {start: 1798744051.2277937, length: 0.14089632034301758}
           changes:
           - table: &16
               name: orders
               columns: [&3 {name: id, is_key: true, data_type: "", is_generated: false}, {name: product_id, is_key: false, data_type: "", is_generated: false}, {name: buyer, is_key: false, data_type: "", is_generated: false}, &4 {name: created_at, is_key: false, data_type: "", is_generated: false}, &5 {name: updated_at, is_key: false, data_type: "", is_generated: false}]
               quoted: public.orders
               is_view: false
-            row: ["2", null, "1", "2026-12-29 22:32:30.10664", null]
+            row: ["2", null, "1", "2026-12-31 19:07:31.272032", null]
             count: 1
           - &17
             table: &6
@@ -53,35 +68,35 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &19 [12309, 25696, 26814, 29731, 34219, 34669, 34695, 34987, 35179, 35325, 37523, 37947, 37999, 40869, 42335, 42855, 43323, 44619, 45539, 45727, 45865, 46767]
+          ports: &19 [18228, 18250, 19713, 19823, 34343, 34925, 34971, 35011, 35915, 38989, 40343, 40633, 41045, 42905, 43359, 43441, 43889, 44255, 44861, 44915, 45305, 46761]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &38 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &94
-        - &27 {slot: B, statement: *2, preamble: [begin], session: {Sql: 1}, stage: Delivered, reply: *7, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &28 {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &29 {slot: B, statement: &50 {Sql: [[INSERT INTO orders (buyer) VALUES ($1), ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &30 {slot: B, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &39
+        - &65 {slot: B, statement: *2, preamble: [begin], session: {Sql: 1}, stage: Delivered, reply: *7, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &66 {slot: B, statement: *8, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &69 {slot: B, statement: &45 {Sql: [[INSERT INTO orders (buyer) VALUES ($1), ["2"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *1, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &70 {slot: B, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *2, preamble: [begin], session: {Sql: 2}, stage: Delivered, reply: *9, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &73 {slot: A, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &95 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
-        trace: &96
-        - &74 [&51 {id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &78 [&52 {id: &31 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &79 [&53 {id: &32 {actor: B, label: 466020161, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [&54 {id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [&55 {id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - &56 [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &68 {slot: A, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &40 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &41
+        - &71 [{id: *10, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &75 [{id: &46 {actor: B, label: 586979730, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &76 [{id: &47 {actor: B, label: 466020161, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [{id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &57 [&33 {slot: B, request: 'GET /postgresjs_plain?buyer=2', status: 200, location: null, is_dropped: false, body: []}, {slot: A, request: 'GET /postgresjs_plain?buyer=1', status: 409, location: null, is_dropped: false, body: []}]
-        endings: &58 {A: *14, B: *15}
+        exchanges: &42 [&50 {slot: B, request: 'GET /postgresjs_plain?buyer=2', status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: 'GET /postgresjs_plain?buyer=1', status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: &43 {A: *14, B: *15}
         logs: {}
         state:
-          clock: {start: 1798583550.2829533, length: 0.25182652473449707}
+          clock: {start: 1798744051.391216, length: 0.16539883613586426}
           changes:
           - table: *16
-            row: ["3", null, "2", "2026-12-29 22:32:30.339372", null]
+            row: ["3", null, "2", "2026-12-31 19:07:31.439033", null]
             count: 1
           - *17
           - *18
@@ -92,76 +107,20 @@ Checked:
           ports: *19
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *20
         fault: null
-        steps: &84
-        - *20
-        - *21
-        - *22
-        - *23
-        events: &85 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &86 [[{id: *12, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *24, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *25, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *13, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
+        steps: *21
+        events: *22
+        trace: *23
         reached: 0
-        exchanges: &87 [*26]
-        endings: &88 {A: *15}
+        exchanges: *24
+        endings: *25
         logs: {}
         state:
-          clock: {start: 1798583550.553739, length: 0.12096858024597168}
+          clock: {start: 1798744051.5786102, length: 0.2748711109161377}
           changes:
           - table: *16
-            row: ["4", null, "1", "2026-12-29 22:32:30.623323", null]
-            count: 1
-          - *17
-          - *18
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *19
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &89
-        - *27
-        - *28
-        - *29
-        - *30
-        events: &90 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &91 [[{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *31, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *32, position: 0, pauses_before: 0, is_uncontended: true}, 2], [{id: *11, position: 0, pauses_before: 0, is_uncontended: true}, 3]]
-        reached: 0
-        exchanges: &92 [*33]
-        endings: &93 {B: *15}
-        logs: {}
-        state:
-          clock: {start: 1798583550.6930478, length: 0.13016438484191895}
-          changes:
-          - table: *16
-            row: ["5", null, "2", "2026-12-29 22:32:30.767045", null]
-            count: 1
-          - *17
-          - *18
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *19
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *34
-        events: *35
-        trace: *36
-        reached: 0
-        exchanges: *37
-        endings: *38
-        logs: {}
-        state:
-          clock: {start: 1798583550.870524, length: 0.3300909996032715}
-          changes:
-          - table: *16
-            row: ["6", null, "1", "2026-12-29 22:32:30.993259", null]
+            row: ["4", null, "1", "2026-12-31 19:07:31.676218", null]
             count: 1
           - *17
           - *18
@@ -175,20 +134,20 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *20
           fault: null
-          steps: *34
-          events: *35
-          trace: *36
+          steps: *21
+          events: *22
+          trace: *23
           reached: 0
-          exchanges: *37
-          endings: *38
+          exchanges: *24
+          endings: *25
           logs: {}
           state:
-            clock: {start: 1798583551.8031955, length: 0.27078866958618164}
+            clock: {start: 1798744052.6209183, length: 0.14913463592529297}
             changes:
             - table: *16
-              row: ["9", null, "1", "2026-12-29 22:32:31.880009", null]
+              row: ["7", null, "1", "2026-12-31 19:07:32.672629", null]
               count: 1
             - *17
             - *18
@@ -200,32 +159,82 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *20
+          fault: null
+          steps: *21
+          events: *22
+          trace: *23
+          reached: 0
+          exchanges: *24
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798744052.8008444, length: 0.11710000038146973}
+            changes:
+            - table: *16
+              row: ["8", null, "1", "2026-12-31 19:07:32.849582", null]
+              count: 1
+            - *17
+            - *18
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *20
+          fault: null
+          steps: *21
+          events: *22
+          trace: *23
+          reached: 0
+          exchanges: *24
+          endings: *25
+          logs: {}
+          state:
+            clock: {start: 1798744052.9572089, length: 1.337113618850708}
+            changes:
+            - table: *16
+              row: ["9", null, "1", "2026-12-31 19:07:33.049009", null]
+              count: 1
+            - *17
+            - *18
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *19
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *20
           fault: null
           steps:
-          - *20
-          - *39
-          - *21
-          - *22
-          - *23
-          - *40
+          - *26
+          - *27
+          - *28
+          - *29
+          - *30
+          - *31
           events: [{Answered: 0}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Answered: 5}, {Ended: B}]
           trace:
-          - *41
-          - [*42, 2]
-          - &48 [*43, 3]
-          - &49 [*44, 4]
-          - [*45, 1]
-          - *46
+          - *32
+          - [*33, 2]
+          - [*34, 3]
+          - [*35, 4]
+          - [*36, 1]
+          - *37
           reached: 0
-          exchanges: *37
-          endings: *38
+          exchanges: *24
+          endings: *25
           logs: {}
           state:
-            clock: {start: 1798583552.1310444, length: 0.3054473400115967}
+            clock: {start: 1798744054.3414583, length: 0.18869709968566895}
             changes:
             - table: *16
-              row: ["10", null, "1", "2026-12-29 22:32:32.23738", null]
+              row: ["10", null, "1", "2026-12-31 19:07:34.4442", null]
               count: 1
             - *17
             - *18
@@ -237,94 +246,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *38
           fault: null
-          steps: *34
-          events: *35
-          trace: *36
+          steps: *39
+          events: *40
+          trace: *41
           reached: 0
-          exchanges: *37
-          endings: *38
+          exchanges: *42
+          endings: *43
           logs: {}
           state:
-            clock: {start: 1798583552.4944215, length: 1.4100401401519775}
+            clock: {start: 1798744054.5893636, length: 0.15459513664245605}
             changes:
             - table: *16
-              row: ["11", null, "1", "2026-12-29 22:32:32.575235", null]
-              count: 1
-            - *17
-            - *18
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *19
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps:
-          - *20
-          - *21
-          - *39
-          - *22
-          - *23
-          - *40
-          events: [{Answered: 0}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 2}, {Answered: 5}, {Ended: B}]
-          trace:
-          - *41
-          - *47
-          - *48
-          - *49
-          - [*45, 2]
-          - *46
-          reached: 0
-          exchanges: *37
-          endings: *38
-          logs: {}
-          state:
-            clock: {start: 1798583553.9290657, length: 0.21034669876098633}
-            changes:
-            - table: *16
-              row: ["12", null, "1", "2026-12-29 22:32:34.019885", null]
-              count: 1
-            - *17
-            - *18
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *19
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - {slot: A, statement: *2, preamble: [begin], session: {Sql: 1}, stage: Delivered, reply: *9, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *2, preamble: [begin], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *50, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: {Sql: [[commit, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Answered: 0}, {Answered: 5}, {Ended: A}]
-          trace:
-          - [*51, 1]
-          - [*52, 2]
-          - [*53, 3]
-          - [*54, 4]
-          - [*55, 0]
-          - *56
-          reached: 0
-          exchanges: *57
-          endings: *58
-          logs: {}
-          state:
-            clock: {start: 1798583554.1868188, length: 0.19745254516601562}
-            changes:
-            - table: *16
-              row: ["13", null, "2", "2026-12-29 22:32:34.260401", null]
+              row: ["11", null, "2", "2026-12-31 19:07:34.686425", null]
               count: 1
             - *17
             - *18
@@ -337,39 +272,39 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &59 {order: [A, B], pauses: [*24]}
+            plan: &51 {order: [A, B], pauses: [*44], swaps_workers: false}
             fault: null
-            steps: &60
-            - *20
-            - *21
-            - &65 {slot: B, statement: *2, preamble: [begin], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &66 {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &67 {slot: B, statement: *50, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *40
-            - *22
-            - *23
-            events: &61 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace: &62
-            - *41
-            - [&69 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&70 {id: *31, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            steps: &52
+            - *26
+            - *28
+            - &57 {slot: B, statement: *2, preamble: [begin], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &58 {slot: B, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &59 {slot: B, statement: *45, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *31
+            - *29
+            - *30
+            events: &53 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace: &54
+            - *32
+            - [&62 {id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&63 {id: *46, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *47, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *24, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *25, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&71 {id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - [{id: *44, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *48, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&64 {id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: &63 [*26, *33]
-            endings: &64 {A: *15, B: *15}
+            exchanges: &55 [*49, *50]
+            endings: &56 {A: *15, B: *15}
             logs: {}
             state:
-              clock: {start: 1798583551.3942683, length: 0.3816087245941162}
+              clock: {start: 1798744051.905085, length: 0.290632963180542}
               changes:
               - table: *16
-                row: ["7", null, "2", "2026-12-29 22:32:31.659371", null]
+                row: ["5", null, "2", "2026-12-31 19:07:32.086086", null]
                 count: 1
               - table: *16
-                row: ["8", null, "1", "2026-12-29 22:32:31.531107", null]
+                row: ["6", null, "1", "2026-12-31 19:07:32.017475", null]
                 count: 1
               - *17
               - *18
@@ -382,23 +317,23 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *59
+          - plan: *51
             fault: null
-            steps: *60
-            events: *61
-            trace: *62
+            steps: *52
+            events: *53
+            trace: *54
             reached: 1
-            exchanges: *63
-            endings: *64
+            exchanges: *55
+            endings: *56
             logs: {}
             state:
-              clock: {start: 1798583554.4363568, length: 0.22350740432739258}
+              clock: {start: 1798744054.7936592, length: 0.3372914791107178}
               changes:
               - table: *16
-                row: ["14", null, "2", "2026-12-29 22:32:34.58698", null]
+                row: ["12", null, "2", "2026-12-31 19:07:34.979828", null]
                 count: 1
               - table: *16
-                row: ["15", null, "1", "2026-12-29 22:32:34.494399", null]
+                row: ["13", null, "1", "2026-12-31 19:07:34.851984", null]
                 count: 1
               - *17
               - *18
@@ -412,41 +347,42 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *12, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*13]}
+            plan: {order: [A, B], pauses: [*13], swaps_workers: false}
             fault: null
             steps:
-            - *20
-            - *21
-            - *22
-            - *23
-            - *65
-            - *66
-            - *67
-            - *40
+            - *26
+            - *28
+            - *29
+            - *30
+            - *57
+            - *58
+            - *59
+            - *31
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: A}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
-            - *41
-            - *47
-            - *68
-            - [*69, 4]
-            - [*70, 5]
-            - [*71, 3]
-            - [{id: *32, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - *32
+            - *60
+            - *61
+            - [*62, 4]
+            - [*63, 5]
+            - [*64, 3]
+            - [{id: *47, position: 1, pauses_before: 1, is_uncontended: true}, 6]
             - [{id: *11, position: 1, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: *63
-            endings: *64
+            exchanges: *55
+            endings: *56
             logs: {}
             state:
-              clock: {start: 1798583554.6995432, length: 0.37909889221191406}
+              clock: {start: 1798744055.1835215, length: 0.38123345375061035}
               changes:
               - table: *16
-                row: ["16", null, "1", "2026-12-29 22:32:34.796353", null]
+                row: ["14", null, "1", "2026-12-31 19:07:35.303402", null]
                 count: 1
               - table: *16
-                row: ["17", null, "2", "2026-12-29 22:32:34.991074", null]
+                row: ["15", null, "2", "2026-12-31 19:07:35.451859", null]
                 count: 1
               - *17
               - *18
@@ -464,89 +400,39 @@ Checked:
           count: 2
       - Schedule:
           run:
-            plan: {order: [B, A], pauses: [*31]}
+            plan: {order: [B, A], pauses: [*46], swaps_workers: false}
             fault: null
             steps:
-            - *27
-            - *28
-            - &75 {slot: A, statement: *2, preamble: [begin], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &76 {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &77 {slot: A, statement: *72, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *73
-            - *29
-            - *30
+            - *65
+            - *66
+            - &72 {slot: A, statement: *2, preamble: [begin], session: {Sql: 2}, stage: Delivered, reply: *7, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &73 {slot: A, statement: *8, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &74 {slot: A, statement: *67, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *1, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *68
+            - *69
+            - *70
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 1}, {Answered: 6}, {Answered: 7}, {Ended: B}]
             trace:
-            - *74
-            - [&80 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - [&81 {id: *24, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [{id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - *71
+            - [&77 {id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [&78 {id: *44, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *48, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 5]
-            - [{id: *31, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [{id: *32, position: 0, pauses_before: 1, is_uncontended: true}, 6]
-            - [&82 {id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 7]
+            - [{id: *46, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - [{id: *47, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            - [&79 {id: *11, position: 0, pauses_before: 1, is_uncontended: true}, 7]
             reached: 1
-            exchanges: &83 [*33, *26]
-            endings: *64
+            exchanges: &80 [*50, *49]
+            endings: *56
             logs: {}
             state:
-              clock: {start: 1798583555.110256, length: 0.24391841888427734}
+              clock: {start: 1798744056.0637825, length: 0.2944791316986084}
               changes:
               - table: *16
-                row: ["18", null, "1", "2026-12-29 22:32:35.288315", null]
+                row: ["18", null, "1", "2026-12-31 19:07:36.257552", null]
                 count: 1
               - table: *16
-                row: ["19", null, "2", "2026-12-29 22:32:35.202978", null]
-                count: 1
-              - *17
-              - *18
-              calls: []
-              violation: null
-              keys: []
-              expired_keys: []
-              ports: *19
-              delay_queues: []
-              has_unread_keys: false
-          number: 3
-          replays: []
-          controls: []
-          has_late_job: false
-          count: 1
-      - Schedule:
-          run:
-            plan: {order: [B, A], pauses: [*11]}
-            fault: null
-            steps:
-            - *27
-            - *28
-            - *29
-            - *30
-            - *75
-            - *76
-            - *77
-            - *73
-            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
-            trace:
-            - *74
-            - *78
-            - *79
-            - [*80, 4]
-            - [*81, 5]
-            - [*82, 3]
-            - [{id: *25, position: 1, pauses_before: 1, is_uncontended: true}, 6]
-            - [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 7]
-            reached: 1
-            exchanges: *83
-            endings: *64
-            logs: {}
-            state:
-              clock: {start: 1798583555.3771193, length: 0.3958132266998291}
-              changes:
-              - table: *16
-                row: ["20", null, "2", "2026-12-29 22:32:35.444689", null]
-                count: 1
-              - table: *16
-                row: ["21", null, "1", "2026-12-29 22:32:35.631075", null]
+                row: ["19", null, "2", "2026-12-31 19:07:36.161712", null]
                 count: 1
               - *17
               - *18
@@ -561,22 +447,72 @@ Checked:
           replays: []
           controls: []
           has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*11], swaps_workers: false}
+            fault: null
+            steps:
+            - *65
+            - *66
+            - *69
+            - *70
+            - *72
+            - *73
+            - *74
+            - *68
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Waited: 5}, {Answered: 3}, {Answered: 5}, {Ended: B}, {Answered: 6}, {Answered: 7}, {Ended: A}]
+            trace:
+            - *71
+            - *75
+            - *76
+            - [*77, 4]
+            - [*78, 5]
+            - [*79, 3]
+            - [{id: *48, position: 1, pauses_before: 1, is_uncontended: true}, 6]
+            - [{id: *13, position: 1, pauses_before: 1, is_uncontended: true}, 7]
+            reached: 1
+            exchanges: *80
+            endings: *56
+            logs: {}
+            state:
+              clock: {start: 1798744056.3911052, length: 0.40149664878845215}
+              changes:
+              - table: *16
+                row: ["20", null, "2", "2026-12-31 19:07:36.469912", null]
+                count: 1
+              - table: *16
+                row: ["21", null, "1", "2026-12-31 19:07:36.586472", null]
+                count: 1
+              - *17
+              - *18
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *19
+              delay_queues: []
+              has_unread_keys: false
+          number: 5
+          replays: []
+          controls: []
+          has_late_job: false
           count: 2
       - Reference:
-          plan: {order: [A], pauses: []}
+          plan: *20
           fault: null
-          steps: *84
-          events: *85
-          trace: *86
+          steps: *21
+          events: *22
+          trace: *23
           reached: 0
-          exchanges: *87
-          endings: *88
+          exchanges: *24
+          endings: *25
           logs: {}
           state:
-            clock: {start: 1798583558.1032052, length: 0.13052654266357422}
+            clock: {start: 1798744063.4316065, length: 0.5713233947753906}
             changes:
             - table: *16
-              row: ["32", null, "1", "2026-12-29 22:32:38.17219", null]
+              row: ["32", null, "1", "2026-12-31 19:07:43.593559", null]
               count: 1
             - *17
             - *18
@@ -588,70 +524,20 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *38
           fault: null
-          steps: *34
-          events: *35
-          trace: *36
+          steps: *39
+          events: *40
+          trace: *41
           reached: 0
-          exchanges: *37
-          endings: *38
+          exchanges: *42
+          endings: *43
           logs: {}
           state:
-            clock: {start: 1798583558.2873125, length: 0.36808085441589355}
+            clock: {start: 1798744064.0874796, length: 0.293867826461792}
             changes:
             - table: *16
-              row: ["33", null, "1", "2026-12-29 22:32:38.373009", null]
-              count: 1
-            - *17
-            - *18
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *19
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B], pauses: []}
-          fault: null
-          steps: *89
-          events: *90
-          trace: *91
-          reached: 0
-          exchanges: *92
-          endings: *93
-          logs: {}
-          state:
-            clock: {start: 1798583558.6962328, length: 0.12975811958312988}
-            changes:
-            - table: *16
-              row: ["34", null, "2", "2026-12-29 22:32:38.76813", null]
-              count: 1
-            - *17
-            - *18
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *19
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps: *94
-          events: *95
-          trace: *96
-          reached: 0
-          exchanges: *57
-          endings: *58
-          logs: {}
-          state:
-            clock: {start: 1798583558.8516552, length: 0.26834940910339355}
-            changes:
-            - table: *16
-              row: ["35", null, "2", "2026-12-29 22:32:38.937084", null]
+              row: ["33", null, "2", "2026-12-31 19:07:44.183748", null]
               count: 1
             - *17
             - *18
@@ -664,4 +550,5 @@ Checked:
             has_unread_keys: false
     follow_ups: [[race, 1, {window_end: commit, sources: {was_tried: true, traces: [], naming_table: []}, fix: {Tried: [{ForUpdate: 1062175547}, {Verified: {schedules: 6, errors: []}}]}}]]
   unchecked: []
+  independent: []
   aborted: null

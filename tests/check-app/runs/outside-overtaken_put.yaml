@@ -1,123 +1,91 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [bookings, events, items], indirect: [has_room], routines: [has_room], committing: [], compound: [], notifying: [], triggered: [bookings], deferred: {}, cascading: [], neighbours: {}, is_mutable: false}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog:
+    tables: [bookings, codes, events, items, links, senders]
+    indirect: [event_count, has_room, totals]
+    routines: [has_room]
+    committing: []
+    compound: []
+    notifying: []
+    triggered: [bookings]
+    deferred: {}
+    unique: {codes: ["1:id"], items: ["1:id"], links: ["1:id"], senders: ["1:id"]}
+    cascading: []
+    neighbours: {}
+    is_mutable: false
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &14 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &20
-        - &14 {slot: A, statement: &1 {Sql: [[UPDATE items SET n = n - 1 WHERE id = 1 RETURNING n, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &15 {slot: A, statement: &5 {Call: {name: PUT /listings/*, text: 'stub: PUT /listings/1 stock=9'}}, preamble: [], session: null, stage: Delivered, reply: {Value: "200"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &26 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &33 {slot: B, statement: &6 {Call: {name: PUT /listings/*, text: 'stub: PUT /listings/1 stock=8'}}, preamble: [], session: null, stage: Delivered, reply: {Value: "200"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &21 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: &22 [[&34 {id: &9 {actor: A, label: 156154437, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &10 {actor: A, label: 3440312513, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &7 {actor: B, label: 156154437, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: &8 {actor: B, label: 3440312513, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        steps: &15
+        - &22 {slot: A, statement: &1 {Sql: [[UPDATE items SET n = n - 1 WHERE id = 1 RETURNING n, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &2 {Written: {matched: 1, changed: 1}}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &24 {slot: A, statement: &5 {Call: {name: PUT /listings/*, text: 'stub: PUT /listings/1 stock=9'}}, preamble: [], session: null, stage: Delivered, reply: {Value: "200"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &23 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &25 {slot: B, statement: &6 {Call: {name: PUT /listings/*, text: 'stub: PUT /listings/1 stock=8'}}, preamble: [], session: null, stage: Delivered, reply: {Value: "200"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &16 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
+        trace: &17 [&26 [&30 {id: &9 {actor: A, label: 156154437, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &10 {actor: A, label: 3440312513, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &7 {actor: B, label: 156154437, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: &8 {actor: B, label: 3440312513, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: []
         endings: &11 {A: &3 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *3}
         logs: {}
         state:
-          clock: {start: 1798583192.5883534, length: 0.9074854850769043}
+          clock: {start: 1798745088.8210025, length: 0.7313778400421143}
           changes: &12
-          - &16
-            table: &4 {name: items, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}, {name: is_done, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
+          - table: &4 {name: items, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: n, is_key: false, data_type: "", is_generated: false}, {name: is_done, is_key: false, data_type: "", is_generated: false}], quoted: public.items, is_view: false}
             row: ["1", "10", f]
             count: -1
           - table: *4
             row: ["1", "8", f]
             count: 1
-          calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_68868a24941bd029d4c1190f\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_4f5f0758642ad257eeeeb1b6\"}"]}]
+          calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_1711d9c953ad64d514ac5083\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_470f48356adfe1a18dd46c4a\"}"]}]
           violation: null
           keys: []
           expired_keys: []
-          ports: &13 [18806, 24791, 27996, 29864, 33777, 33813, 34453, 34757, 35177, 36413, 36529, 36761, 37569, 37841, 40163, 40189, 40411, 40621, 41107, 43179, 46027, 46191]
+          ports: &13 [13578, 20113, 26456, 27470, 33455, 33515, 35331, 37381, 38091, 38475, 38925, 38989, 39427, 40827, 41629, 42747, 43025, 43503, 44563, 45197, 45693, 46485]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: &18 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps: &23
-        - &17 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &18 {slot: B, statement: *5, preamble: [], session: null, stage: Delivered, reply: {Value: "200"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &32 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &27 {slot: A, statement: *6, preamble: [], session: null, stage: Delivered, reply: {Value: "200"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &24 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
-        trace: &25 [[&28 {id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&29 {id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&30 {id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 2], &31 [{id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        steps: &19
+        - &28 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *5, preamble: [], session: null, stage: Delivered, reply: {Value: "200"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &29 {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *2, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *6, preamble: [], session: null, stage: Delivered, reply: {Value: "200"}, transaction: null, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &20 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
+        trace: &21 [&34 [{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 2], [{id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: []
         endings: *11
         logs: {}
         state:
-          clock: {start: 1798583193.5233378, length: 0.9876153469085693}
+          clock: {start: 1798745089.5833662, length: 0.6766724586486816}
           changes: *12
-          calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_dca4c83a04a2ca50c6baf4e0\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_78c152581afef19147bafb07\"}"]}]
+          calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_d4bdd280464af91897f9d8e0\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_26539ea365d74b4cfcdb1f8a\"}"]}]
           violation: null
           keys: []
           expired_keys: []
           ports: *13
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *14
         fault: null
-        steps:
-        - *14
-        - *15
-        events: [{Answered: 0}, {Answered: 1}, {Ended: A}]
-        trace: [[{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: {A: *3}
-        logs: {}
-        state:
-          clock: {start: 1798583194.5466208, length: 0.4707002639770508}
-          changes: &19
-          - *16
-          - table: *4
-            row: ["1", "9", f]
-            count: 1
-          calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_b70bc2b3536735c47a082fcc\"}"]}]
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *13
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps:
-        - *17
-        - *18
-        events: [{Answered: 0}, {Answered: 1}, {Ended: B}]
-        trace: [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
-        reached: 0
-        exchanges: []
-        endings: {B: *3}
-        logs: {}
-        state:
-          clock: {start: 1798583195.041507, length: 0.6149294376373291}
-          changes: *19
-          calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_e39703d3d4a5a392e4a3fef0\"}"]}]
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *13
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *20
-        events: *21
-        trace: *22
+        steps: *15
+        events: *16
+        trace: *17
         reached: 0
         exchanges: []
         endings: *11
         logs: {}
         state:
-          clock: {start: 1798583195.6921487, length: 1.5307106971740723}
+          clock: {start: 1798745087.8058949, length: 0.9549100399017334}
           changes: *12
-          calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_de793ec0b6296433b1c2180c\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_45e63f6fb8881dff5a6598de\"}"]}]
+          calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_2f33bfabfe1bc742a5b65bc0\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_f25ddca780c9566535ee8e99\"}"]}]
           violation: null
           keys: []
           expired_keys: []
@@ -127,19 +95,19 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B, A], pauses: []}
+          plan: *18
           fault: null
-          steps: *23
-          events: *24
-          trace: *25
+          steps: *19
+          events: *20
+          trace: *21
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798583198.7147424, length: 1.1209790706634521}
+            clock: {start: 1798745091.1768293, length: 1.2588422298431396}
             changes: *12
-            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_8bf83721f46d7a9c5d8ccb09\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_047d76c3de24b9ffe9f79391\"}"]}]
+            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_a5ac03f4f3f93a7eb5992de2\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_92f89abbce6bc92e5b65bfc1\"}"]}]
             violation: null
             keys: []
             expired_keys: []
@@ -147,123 +115,19 @@ Checked:
             delay_queues: []
             has_unread_keys: false
       - Reference:
-          plan: {order: [A, B], pauses: []}
+          plan: *14
           fault: null
-          steps: *20
-          events: *21
-          trace: *22
+          steps: *15
+          events: *16
+          trace: *17
           reached: 0
           exchanges: []
           endings: *11
           logs: {}
           state:
-            clock: {start: 1798583199.8875322, length: 1.333632230758667}
+            clock: {start: 1798745092.488757, length: 1.0729308128356934}
             changes: *12
-            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_6477d4a34834d084bf6e1c24\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_d231202ed42c51e90dc7367c\"}"]}]
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps: *23
-          events: *24
-          trace: *25
-          reached: 0
-          exchanges: []
-          endings: *11
-          logs: {}
-          state:
-            clock: {start: 1798583201.2643132, length: 0.9365367889404297}
-            changes: *12
-            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_8b4f8e9d3bdfd331b45c37c4\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_58ac894474099ea5a9eb1eae\"}"]}]
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *20
-          events: *21
-          trace: *22
-          reached: 0
-          exchanges: []
-          endings: *11
-          logs: {}
-          state:
-            clock: {start: 1798583202.2523072, length: 0.6026685237884521}
-            changes: *12
-            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_054dcc5702965e55f71b2d37\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_8e83e11ab72b4bf5eb5efac0\"}"]}]
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *20
-          events: *21
-          trace: *22
-          reached: 0
-          exchanges: []
-          endings: *11
-          logs: {}
-          state:
-            clock: {start: 1798583202.874191, length: 2.069276809692383}
-            changes: *12
-            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_658e9640a4707e238c6d8029\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_7fbcd92ab66162f3ada2526e\"}"]}]
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [A, B], pauses: []}
-          fault: null
-          steps: *20
-          events: *21
-          trace: *22
-          reached: 0
-          exchanges: []
-          endings: *11
-          logs: {}
-          state:
-            clock: {start: 1798583205.0011365, length: 0.7946410179138184}
-            changes: *12
-            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_d745cfae33c78c8dba03c9a6\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_02f86337c370aab9407f628c\"}"]}]
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *13
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: {order: [B, A], pauses: []}
-          fault: null
-          steps:
-          - *14
-          - *26
-          - *18
-          - *27
-          events: [{Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 0}, {Answered: 3}, {Ended: A}]
-          trace: [[*28, 1], [*29, 2], [*30, 0], *31]
-          reached: 0
-          exchanges: []
-          endings: *11
-          logs: {}
-          state:
-            clock: {start: 1798583205.823943, length: 0.5984275341033936}
-            changes: *12
-            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_6aa9fd6d977bd0b36a829f81\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_9f88db832a7b718a78c515ba\"}"]}]
+            calls: [{channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_9e58fd0baf4512fe2161cbe0\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_6edc0640a2652b090bb2b591\"}"]}]
             violation: null
             keys: []
             expired_keys: []
@@ -272,23 +136,23 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &35 {order: [A, B], pauses: [*10]}
+            plan: &27 {order: [A, B], pauses: [*10], swaps_workers: false}
             fault: null
-            steps: &36
-            - *17
-            - *32
-            - *15
-            - *33
-            events: &37 [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: &38 [[*34, 1], [{id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 0], [{id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
+            steps:
+            - *22
+            - *23
+            - *24
+            - *25
+            events: [{Answered: 0}, {Paused: 2}, {Answered: 1}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace: [*26, [&31 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 1], &32 [{id: *8, position: 1, pauses_before: 1, is_uncontended: false}, 3], &33 [{id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
             reached: 1
             exchanges: []
             endings: *11
             logs: {}
             state:
-              clock: {start: 1798583197.6559432, length: 1.016432523727417}
+              clock: {start: 1798745090.5447922, length: 0.5958521366119385}
               changes: *12
-              calls: [{channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_138bd880fd55ff08fc689410\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_44df7e3652caf1c4531f6de3\"}"]}]
+              calls: [{channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_70fbf7ea6200a2bc27e88d6d\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_0eb71f120106bfade3e32984\"}"]}]
               violation: null
               keys: []
               expired_keys: []
@@ -297,19 +161,23 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *35
+          - plan: *27
             fault: null
-            steps: *36
-            events: *37
-            trace: *38
+            steps:
+            - *28
+            - *29
+            - *24
+            - *25
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
+            trace: [[*30, 1], [*31, 0], *32, *33]
             reached: 1
             exchanges: []
             endings: *11
             logs: {}
             state:
-              clock: {start: 1798583206.4492548, length: 0.6980304718017578}
+              clock: {start: 1798745093.6027613, length: 1.0424013137817383}
               changes: *12
-              calls: [{channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_0dc81ddccca8014ac2bdf4bf\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_26e895592304f7bc95865593\"}"]}]
+              calls: [{channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_5f1d2357a0d00b459212a71d\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_7802351c9c0b099efdab4cdc\"}"]}]
               violation: null
               keys: []
               expired_keys: []
@@ -319,6 +187,34 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *9, unaffected: []}]}
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*8], swaps_workers: false}
+            fault: null
+            steps: *19
+            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 1}, {Ended: B}]
+            trace: [*34, [{id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *10, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *8, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            reached: 1
+            exchanges: []
+            endings: *11
+            logs: {}
+            state:
+              clock: {start: 1798745094.7133784, length: 1.3705947399139404}
+              changes: *12
+              calls: [{channel: Http, name: PUT /listings/*, content: {stock: "8", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_d26f3f07cb04ee4ddb286264\"}"]}, {channel: Http, name: PUT /listings/*, content: {stock: "9", path: "/listings/1"}, query: "", idempotency_key: null, response: [200, "{\"status\":\"succeeded\",\"id\":\"stub_c30ab15382aef3e822be4432\"}"]}]
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *13
+              delay_queues: []
+              has_unread_keys: false
+          number: 2
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
     follow_ups: [[race, 1, {window_end: 'stub: PUT /listings/1 stock=9', sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
   unchecked: []
+  independent: []
   aborted: null

@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -13,11 +13,11 @@ Checked:
     cascading: []
     neighbours: {}
     is_mutable: false
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: &85 [POST /promote/*, POST /promote/* (last)], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: &84 [POST /promote/*, POST /promote/* (last)], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/promote/1"
-    headers: &2 [[host, !bytes "127.0.0.1:18898"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:25465"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -37,7 +37,7 @@ Checked:
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes: &16 [&103 {table: &1 {name: releases, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: is_live, is_key: false, data_type: "", is_generated: false}], quoted: public.releases, is_view: false}, row: ["1", f], count: -1}, &104 {table: *1, row: ["1", t], count: 1}]
+        changes: &16 [&102 {table: &1 {name: releases, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: is_live, is_key: false, data_type: "", is_generated: false}], quoted: public.releases, is_view: false}, row: ["1", f], count: -1}, &103 {table: *1, row: ["1", t], count: 1}]
         calls: []
         violation: null
         keys: []
@@ -94,19 +94,19 @@ Checked:
         - &74 {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &49 {slot: B, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Ended: B}]
-        trace: [&23 [{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 0], &31 [{id: *13, position: 0, pauses_before: 0, is_uncontended: false}, 1], &87 [&33 {id: &17 {actor: B, label: 393134361, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], &88 [&34 {id: &18 {actor: B, label: 115042023, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        trace: [&23 [{id: *12, position: 0, pauses_before: 0, is_uncontended: false}, 0], &31 [{id: *13, position: 0, pauses_before: 0, is_uncontended: false}, 1], &86 [&33 {id: &17 {actor: B, label: 393134361, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2], &87 [&34 {id: &18 {actor: B, label: 115042023, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: &24 [*14, &19 {slot: B, request: POST /promote/1, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: [111, 107]}]
         endings: &20 {A: &15 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *15}
         logs: {}
         state:
-          clock: {start: 1798676386.4473839, length: 0.22197294235229492}
+          clock: {start: 1798745703.514505, length: 0.4600527286529541}
           changes: *16
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &21 [18151, 23553, 24124, 26388, 33505, 34965, 35435, 35673, 37567, 38173, 39167, 40747, 41325, 42023, 43155, 43251, 43431, 43801, 44821, 45369, 45629, 46625]
+          ports: &21 [12504, 15376, 23876, 27355, 33443, 34163, 34545, 35893, 36619, 37901, 38643, 38725, 38801, 39555, 39721, 40987, 41455, 41773, 44399, 44657, 46317, 46787]
           delay_queues: []
           has_unread_keys: false
       - plan: &37 {order: [B, A], pauses: [], swaps_workers: false}
@@ -114,8 +114,8 @@ Checked:
         steps:
         - &54 {slot: B, statement: *9, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &55 {slot: B, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &108 {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &93 {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &107 {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &92 {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Ended: A}]
         trace: [&40 [{id: *17, position: 0, pauses_before: 0, is_uncontended: false}, 0], &41 [{id: *18, position: 0, pauses_before: 0, is_uncontended: false}, 1], &57 [&42 {id: *12, position: 1, pauses_before: 0, is_uncontended: true}, 2], &58 [&43 {id: *13, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
@@ -123,7 +123,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798676386.723261, length: 0.2352290153503418}
+          clock: {start: 1798745704.0636075, length: 0.3007180690765381}
           changes: *16
           calls: []
           violation: null
@@ -139,14 +139,14 @@ Checked:
             plan: &77 {order: [A, B], pauses: [*13], swaps_workers: false}
             fault: null
             steps: *22
-            events: &101 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
-            trace: &102 [*23, &78 [&46 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 2], &79 [&47 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 3], &80 [{id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            events: &100 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
+            trace: &101 [*23, &78 [&46 {id: *17, position: 1, pauses_before: 1, is_uncontended: false}, 2], &79 [&47 {id: *18, position: 1, pauses_before: 1, is_uncontended: false}, 3], &80 [{id: *13, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
             reached: 1
             exchanges: *24
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676387.039722, length: 0.28121304512023926}
+              clock: {start: 1798745704.44767, length: 0.44932055473327637}
               changes: *16
               calls: []
               violation: null
@@ -172,8 +172,8 @@ Checked:
         - *26
         - *27
         - *28
-        - &100 {slot: B, statement: *29, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &86 {slot: B, statement: *30, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &99 {slot: B, statement: *29, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &85 {slot: B, statement: *30, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}]
         trace:
         - *23
@@ -186,7 +186,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798676387.6810393, length: 0.21358799934387207}
+          clock: {start: 1798745705.47693, length: 0.4342350959777832}
           changes: *36
           calls: []
           violation: null
@@ -200,7 +200,7 @@ Checked:
         steps:
         - {slot: B, statement: *29, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *38, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *39, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &90 {slot: B, statement: *30, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &89 {slot: B, statement: *30, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *4, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *29, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &56 {slot: A, statement: *30, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}]
@@ -215,7 +215,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798676387.9979906, length: 0.282228946685791}
+          clock: {start: 1798745705.9776816, length: 0.6015722751617432}
           changes: *36
           calls: []
           violation: null
@@ -243,7 +243,7 @@ Checked:
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676388.325668, length: 0.429332971572876}
+              clock: {start: 1798745706.6547585, length: 0.22534704208374023}
               changes: *36
               calls: []
               violation: null
@@ -269,8 +269,8 @@ Checked:
         - *26
         - *27
         - *28
-        - {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &91 {Rows: {columns: [id], first: ["2"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: &92 {Sql: [[UPDATE releases SET is_live = $1 WHERE id = $2, ["0", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &90 {Rows: {columns: [id], first: ["2"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: &91 {Sql: [[UPDATE releases SET is_live = $1 WHERE id = $2, ["0", "2"]]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *49
         events: &60 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
         trace: &61
@@ -279,13 +279,13 @@ Checked:
         - *50
         - *51
         - *52
-        - [&89 {id: *53, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [&88 {id: *53, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
         exchanges: &62 [*35, *19]
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798676389.1640341, length: 0.23552393913269043}
+          clock: {start: 1798745707.8583949, length: 0.2549753189086914}
           changes: []
           calls: []
           violation: null
@@ -314,7 +314,7 @@ Checked:
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798676389.4132347, length: 0.16844582557678223}
+          clock: {start: 1798745707.4274473, length: 0.3945307731628418}
           changes: *36
           calls: []
           violation: null
@@ -336,7 +336,7 @@ Checked:
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676389.8502986, length: 0.19070100784301758}
+            clock: {start: 1798745708.4131591, length: 0.36425161361694336}
             changes: []
             calls: []
             violation: null
@@ -356,7 +356,7 @@ Checked:
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676390.0723267, length: 0.19885921478271484}
+            clock: {start: 1798745708.868294, length: 0.2965245246887207}
             changes: *36
             calls: []
             violation: null
@@ -376,7 +376,7 @@ Checked:
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676390.7502654, length: 0.14369559288024902}
+            clock: {start: 1798745710.0241137, length: 0.4578068256378174}
             changes: []
             calls: []
             violation: null
@@ -393,16 +393,16 @@ Checked:
             events: &70 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: A}, {Answered: 1}, {Ended: B}]
             trace: &71
             - *40
-            - &109 [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &110 [{id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - &108 [{id: *12, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - &109 [{id: *13, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [{id: *32, position: 1, pauses_before: 1, is_uncontended: false}, 4]
-            - &111 [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &110 [{id: *18, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             reached: 1
             exchanges: *66
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676389.6132345, length: 0.2084975242614746}
+              clock: {start: 1798745708.1990988, length: 0.17350530624389648}
               changes: &72 [*67, *68]
               calls: []
               violation: null
@@ -423,7 +423,26 @@ Checked:
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676390.9207394, length: 0.16888928413391113}
+              clock: {start: 1798745709.248181, length: 0.2886326313018799}
+              changes: *72
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *21
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *69
+            fault: null
+            steps: *63
+            events: *70
+            trace: *71
+            reached: 1
+            exchanges: *66
+            endings: *20
+            logs: {}
+            state:
+              clock: {start: 1798745709.6189997, length: 0.33821606636047363}
               changes: *72
               calls: []
               violation: null
@@ -435,6 +454,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *17, unaffected: []}]}
       - Schedule:
           run:
             plan: *73
@@ -452,7 +472,7 @@ Checked:
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676391.1181889, length: 0.11689519882202148}
+              clock: {start: 1798745710.6034133, length: 0.3573179244995117}
               changes: *72
               calls: []
               violation: null
@@ -488,7 +508,7 @@ Checked:
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676394.5608125, length: 0.15271353721618652}
+              clock: {start: 1798745716.519921, length: 0.2750873565673828}
               changes: *36
               calls: []
               violation: null
@@ -513,7 +533,7 @@ Checked:
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676394.7256694, length: 0.07695770263671875}
+            clock: {start: 1798745716.90816, length: 0.32036328315734863}
             changes: []
             calls: []
             violation: null
@@ -533,7 +553,7 @@ Checked:
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676394.810502, length: 0.11132550239562988}
+            clock: {start: 1798745717.2616606, length: 0.32222914695739746}
             changes: *36
             calls: []
             violation: null
@@ -549,36 +569,36 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*17, &112 [{file: server.py, line: 15, function: one, is_package: false}, &83 {file: server.py, line: 80, function: promote, is_package: false}, &82 {file: server.py, line: 135, function: do_POST, is_package: false}]], [*18, &113 [&84 {file: server.py, line: 82, function: promote, is_package: false}, *82]]]
-          naming_table: &114 [[393134361, *83], [115042023, *84]]
+          traces: [[*17, &111 [{file: server.py, line: 15, function: one, is_package: false}, &82 {file: server.py, line: 80, function: promote, is_package: false}]], [*18, &112 [&83 {file: server.py, line: 82, function: promote, is_package: false}]]]
+          naming_table: &113 [[393134361, *82], [115042023, *83]]
         fix: Untried
-    - [order, 3, &115 {window_end: null, sources: {was_tried: false, traces: [], naming_table: []}, fix: Untried}]
-  - operations: [*85, false]
+    - [order, 3, &114 {window_end: null, sources: {was_tried: false, traces: [], naming_table: []}, fix: Untried}]
+  - operations: [*84, false]
     progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
       - plan: *25
         fault: null
-        steps: &96
+        steps: &95
         - *7
         - *8
         - {slot: B, statement: *29, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *38, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *39, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *86
-        events: &97 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
-        trace: &98
+        - *85
+        events: &96 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
+        trace: &97
         - *23
         - *31
+        - *86
         - *87
-        - *88
-        - [*89, 4]
+        - [*88, 4]
         reached: 0
-        exchanges: &99 [*14, *44]
+        exchanges: &98 [*14, *44]
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798676391.4487112, length: 0.15394091606140137}
+          clock: {start: 1798745711.4956143, length: 0.35149097442626953}
           changes: *72
           calls: []
           violation: null
@@ -589,20 +609,20 @@ Checked:
           has_unread_keys: false
       - plan: *37
         fault: null
-        steps: &94
-        - &107 {slot: B, statement: *29, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *90
-        - {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *91, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: *92, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - *93
+        steps: &93
+        - &106 {slot: B, statement: *29, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *89
+        - {slot: A, statement: *9, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *90, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *91, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *4, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - *92
         events: *64
         trace: *65
         reached: 0
-        exchanges: &95 [*44, *14]
+        exchanges: &94 [*44, *14]
         endings: *20
         logs: {}
         state:
-          clock: {start: 1798676391.627297, length: 0.15835857391357422}
+          clock: {start: 1798745711.04588, length: 0.4017324447631836}
           changes: *16
           calls: []
           violation: null
@@ -616,15 +636,15 @@ Checked:
       - Reference:
           plan: *37
           fault: null
-          steps: *94
+          steps: *93
           events: *64
           trace: *65
           reached: 0
-          exchanges: *95
+          exchanges: *94
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676391.9509265, length: 0.1447138786315918}
+            clock: {start: 1798745712.3800814, length: 0.26816892623901367}
             changes: *16
             calls: []
             violation: null
@@ -636,15 +656,15 @@ Checked:
       - Reference:
           plan: *25
           fault: null
-          steps: *96
-          events: *97
-          trace: *98
+          steps: *95
+          events: *96
+          trace: *97
           reached: 0
-          exchanges: *99
+          exchanges: *98
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676392.116699, length: 0.1486067771911621}
+            clock: {start: 1798745712.6858096, length: 0.28411364555358887}
             changes: *72
             calls: []
             violation: null
@@ -656,15 +676,15 @@ Checked:
       - Reference:
           plan: *25
           fault: null
-          steps: *96
-          events: *97
-          trace: *98
+          steps: *95
+          events: *96
+          trace: *97
           reached: 0
-          exchanges: *99
+          exchanges: *98
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676392.8658378, length: 0.12198686599731445}
+            clock: {start: 1798745713.658032, length: 0.31453514099121094}
             changes: *72
             calls: []
             violation: null
@@ -677,22 +697,22 @@ Checked:
           run:
             plan: *77
             fault: null
-            steps: &105
+            steps: &104
             - *7
             - *8
-            - *100
-            - *86
-            events: *101
-            trace: *102
+            - *99
+            - *85
+            events: *100
+            trace: *101
             reached: 1
-            exchanges: *99
+            exchanges: *98
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676391.8145576, length: 0.10884928703308105}
-              changes: &106
+              clock: {start: 1798745711.9594312, length: 0.3875703811645508}
+              changes: &105
+              - *102
               - *103
-              - *104
               - *67
               - *68
               calls: []
@@ -706,16 +726,35 @@ Checked:
           replays:
           - plan: *77
             fault: null
-            steps: *105
-            events: *101
-            trace: *102
+            steps: *104
+            events: *100
+            trace: *101
             reached: 1
-            exchanges: *99
+            exchanges: *98
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676393.021325, length: 0.18439126014709473}
-              changes: *106
+              clock: {start: 1798745713.0154738, length: 0.2547447681427002}
+              changes: *105
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *21
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *77
+            fault: null
+            steps: *104
+            events: *100
+            trace: *101
+            reached: 1
+            exchanges: *98
+            endings: *20
+            logs: {}
+            state:
+              clock: {start: 1798745713.2922435, length: 0.34609436988830566}
+              changes: *105
               calls: []
               violation: null
               keys: []
@@ -726,24 +765,25 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *12, unaffected: []}]}
       - Schedule:
           run:
             plan: *69
             fault: null
             steps:
+            - *106
+            - *89
             - *107
-            - *90
-            - *108
-            - *93
+            - *92
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 1}, {Ended: B}]
-            trace: [*40, *109, *110, *111]
+            trace: [*40, *108, *109, *110]
             reached: 1
-            exchanges: *95
+            exchanges: *94
             endings: *20
             logs: {}
             state:
-              clock: {start: 1798676393.2538016, length: 0.17420744895935059}
-              changes: *106
+              clock: {start: 1798745714.052725, length: 0.3787229061126709}
+              changes: *105
               calls: []
               violation: null
               keys: []
@@ -759,15 +799,15 @@ Checked:
       - Reference:
           plan: *25
           fault: null
-          steps: *96
-          events: *97
-          trace: *98
+          steps: *95
+          events: *96
+          trace: *97
           reached: 0
-          exchanges: *99
+          exchanges: *98
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676393.4541483, length: 0.18860292434692383}
+            clock: {start: 1798745714.5748374, length: 0.2916123867034912}
             changes: *72
             calls: []
             violation: null
@@ -779,15 +819,15 @@ Checked:
       - Reference:
           plan: *37
           fault: null
-          steps: *94
+          steps: *93
           events: *64
           trace: *65
           reached: 0
-          exchanges: *95
+          exchanges: *94
           endings: *20
           logs: {}
           state:
-            clock: {start: 1798676393.675291, length: 0.17708158493041992}
+            clock: {start: 1798745714.9164076, length: 0.27205395698547363}
             changes: *16
             calls: []
             violation: null
@@ -803,10 +843,10 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*12, *112], [*13, *113]]
-          naming_table: *114
+          traces: [[*12, *111], [*13, *112]]
+          naming_table: *113
         fix: Untried
-    - [order, 2, *115]
+    - [order, 2, *114]
   unchecked: []
   independent: []
   aborted: null

@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -13,11 +13,11 @@ Checked:
     cascading: []
     neighbours: {}
     is_mutable: false
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /restock, GET /buy/*/photo.jpg], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: &49 [POST /restock, GET /buy/*/photo.jpg], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/restock"
-    headers: [[host, !bytes "127.0.0.1:25879"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:24342"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -56,7 +56,7 @@ Checked:
         has_unread_keys: false
   - method: GET
     uri: "/buy/2/photo.jpg"
-    headers: [[host, !bytes "127.0.0.1:25879"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"]]
+    headers: [[host, !bytes "127.0.0.1:24342"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"]]
     body: []
     is_partner: false
     has_job: false
@@ -109,7 +109,7 @@ Checked:
         endings: &12 {A: &8 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *8}
         logs: {}
         state:
-          clock: {start: 1798676398.3719845, length: 0.1479814052581787}
+          clock: {start: 1798745736.0755105, length: 0.1353926658630371}
           changes: &13
           - *9
           - table: *1
@@ -119,7 +119,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &14 [20372, 24041, 27284, 28357, 33093, 33703, 34319, 35061, 35959, 38313, 38561, 38599, 38803, 38915, 39185, 41401, 41653, 42929, 44627, 44699, 45619, 46371]
+          ports: &14 [13140, 13699, 20933, 29470, 32955, 33011, 33285, 33389, 33653, 34011, 34061, 34459, 35295, 35857, 36483, 37459, 37911, 38527, 39193, 39241, 40327, 43213]
           delay_queues: []
           has_unread_keys: false
       - plan: &25 {order: [B, A], pauses: [], swaps_workers: false}
@@ -134,7 +134,7 @@ Checked:
         endings: *12
         logs: {}
         state:
-          clock: {start: 1798676398.5439334, length: 0.12540030479431152}
+          clock: {start: 1798745736.2413874, length: 0.14370512962341309}
           changes: *13
           calls: []
           violation: null
@@ -157,7 +157,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798676398.6948469, length: 0.17268848419189453}
+              clock: {start: 1798745736.43053, length: 0.14597201347351074}
               changes: *13
               calls: []
               violation: null
@@ -190,7 +190,7 @@ Checked:
         endings: &35 {A: *8, B: &30 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798676398.9227812, length: 0.13547682762145996}
+          clock: {start: 1798745736.641671, length: 0.15857243537902832}
           changes: *24
           calls: []
           violation: null
@@ -212,7 +212,7 @@ Checked:
         endings: {A: *30, B: *8}
         logs: {}
         state:
-          clock: {start: 1798676399.0848677, length: 0.17827486991882324}
+          clock: {start: 1798745736.8476164, length: 0.0721430778503418}
           changes: *24
           calls: []
           violation: null
@@ -234,7 +234,7 @@ Checked:
           endings: *35
           logs: {}
           state:
-            clock: {start: 1798676400.3154888, length: 0.21553444862365723}
+            clock: {start: 1798745738.068756, length: 0.16794323921203613}
             changes: *24
             calls: []
             violation: null
@@ -259,7 +259,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798676399.2821445, length: 0.1299149990081787}
+              clock: {start: 1798745736.939482, length: 0.10154080390930176}
               changes: &45
               - table: *1
                 row: ["2", "-1", "0"]
@@ -284,7 +284,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798676400.5947728, length: 0.31876277923583984}
+              clock: {start: 1798745737.0724752, length: 0.16362214088439941}
               changes: *45
               calls: []
               violation: null
@@ -303,7 +303,7 @@ Checked:
             endings: *12
             logs: {}
             state:
-              clock: {start: 1798676400.9456837, length: 0.2608203887939453}
+              clock: {start: 1798745737.2685711, length: 0.17562031745910645}
               changes: *45
               calls: []
               violation: null
@@ -315,17 +315,16 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *21, unaffected: []}]}
     follow_ups:
     - - race
       - 1
       - window_end: null
         sources:
           was_tried: true
-          traces:
-          - [*21, [{file: server.py, line: 15, function: one, is_package: false}, &48 {file: server.py, line: 25, function: buy, is_package: false}, &46 {file: server.py, line: 135, function: do_POST, is_package: false}, &47 {file: server.py, line: 144, function: do_GET, is_package: false}]]
-          - [*22, [&49 {file: server.py, line: 27, function: buy, is_package: false}, *46, *47]]
-          naming_table: [[1062175547, *48], [1490745057, *49]]
+          traces: [[*21, [{file: server.py, line: 15, function: one, is_package: false}, &47 {file: server.py, line: 25, function: buy, is_package: false}, &46 {file: server.py, line: 144, function: do_GET, is_package: false}]], [*22, [&48 {file: server.py, line: 27, function: buy, is_package: false}, *46]]]
+          naming_table: [[1062175547, *47], [1490745057, *48]]
         fix: Untried
   unchecked: []
-  independent: []
+  independent: [[[GET /buy/*/photo.jpg, POST /restock], false], [*49, false]]
   aborted: null

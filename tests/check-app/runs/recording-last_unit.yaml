@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -13,11 +13,11 @@ Checked:
     cascading: []
     neighbours: {}
     is_mutable: false
-  recording: {requests: 3, writing: 3, merged: 1, filtered: 0, checked: [POST /buy, POST /buy (last)], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 3, writing: 3, merged: 1, filtered: 0, checked: [POST /buy, POST /buy (last)], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/buy"
-    headers: &2 [[host, !bytes "127.0.0.1:13564"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:21290"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -150,7 +150,7 @@ Checked:
         endings: &22 {A: &15 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *15}
         logs: {}
         state:
-          clock: {start: 1798676381.6005685, length: 0.16734790802001953}
+          clock: {start: 1798745702.776966, length: 0.4037458896636963}
           changes: &23
           - *16
           - *17
@@ -158,7 +158,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &24 [17958, 20905, 21074, 26119, 34375, 34749, 34797, 36093, 36645, 37009, 37623, 38039, 38505, 39211, 39611, 39957, 41085, 43135, 43461, 44189, 45901, 46479]
+          ports: &24 [15450, 17965, 21049, 25168, 33443, 33847, 33851, 34585, 34649, 38851, 39047, 39657, 40129, 41439, 42045, 42323, 43345, 43837, 43909, 44379, 45587, 45765]
           delay_queues: []
           has_unread_keys: false
       - plan: &33 {order: [B, A], pauses: [], swaps_workers: false}
@@ -175,7 +175,7 @@ Checked:
         endings: *22
         logs: {}
         state:
-          clock: {start: 1798676381.8113954, length: 0.3937978744506836}
+          clock: {start: 1798745703.2431324, length: 0.5897557735443115}
           changes: *23
           calls: []
           violation: null
@@ -202,7 +202,7 @@ Checked:
             endings: *22
             logs: {}
             state:
-              clock: {start: 1798676382.2746277, length: 0.30068063735961914}
+              clock: {start: 1798745703.9127715, length: 0.5354087352752686}
               changes: *23
               calls: []
               violation: null
@@ -235,7 +235,7 @@ Checked:
         endings: &45 {A: *15, B: &40 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798676382.9722066, length: 0.2258150577545166}
+          clock: {start: 1798745705.2528539, length: 0.4198622703552246}
           changes: *32
           calls: []
           violation: null
@@ -257,7 +257,7 @@ Checked:
         endings: {A: *40, B: *15}
         logs: {}
         state:
-          clock: {start: 1798676383.2384882, length: 0.15778684616088867}
+          clock: {start: 1798745705.743303, length: 0.5689792633056641}
           changes: *32
           calls: []
           violation: null
@@ -279,7 +279,7 @@ Checked:
           endings: *45
           logs: {}
           state:
-            clock: {start: 1798676384.533075, length: 0.1962134838104248}
+            clock: {start: 1798745707.633656, length: 0.32707881927490234}
             changes: *32
             calls: []
             violation: null
@@ -304,7 +304,7 @@ Checked:
             endings: *22
             logs: {}
             state:
-              clock: {start: 1798676383.4298148, length: 0.20355653762817383}
+              clock: {start: 1798745706.4021313, length: 0.4583466053009033}
               changes: &51
               - table: *1
                 row: ["1", "-1", "0"]
@@ -329,7 +329,7 @@ Checked:
             endings: *22
             logs: {}
             state:
-              clock: {start: 1798676384.7584004, length: 0.13958048820495605}
+              clock: {start: 1798745706.8964472, length: 0.31485605239868164}
               changes: *51
               calls: []
               violation: null
@@ -348,7 +348,7 @@ Checked:
             endings: *22
             logs: {}
             state:
-              clock: {start: 1798676384.9285, length: 0.19376468658447266}
+              clock: {start: 1798745707.2594597, length: 0.31217503547668457}
               changes: *51
               calls: []
               violation: null
@@ -360,14 +360,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *12, unaffected: []}]}
     follow_ups:
     - - race
       - 1
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*12, [{file: server.py, line: 15, function: one, is_package: false}, &53 {file: server.py, line: 25, function: buy, is_package: false}, &52 {file: server.py, line: 135, function: do_POST, is_package: false}]], [*13, [&54 {file: server.py, line: 27, function: buy, is_package: false}, *52]]]
-          naming_table: [[1062175547, *53], [1490745057, *54]]
+          traces: [[*12, [{file: server.py, line: 15, function: one, is_package: false}, &52 {file: server.py, line: 25, function: buy, is_package: false}]], [*13, [&53 {file: server.py, line: 27, function: buy, is_package: false}]]]
+          naming_table: [[1062175547, *52], [1490745057, *53]]
         fix: Untried
   unchecked: []
   independent: []

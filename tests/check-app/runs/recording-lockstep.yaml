@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [audit, counters, order_lines, orders, products, sessions, uploads, users]
     indirect: []
@@ -13,11 +13,11 @@ Checked:
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
-  recording: {requests: 4, writing: 1, merged: 0, filtered: 0, checked: [POST /reserve], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 4, writing: 1, merged: 0, filtered: 0, checked: [POST /reserve], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/login"
-    headers: &1 [[host, !bytes "127.0.0.1:20153"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &3 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &1 [[host, !bytes "127.0.0.1:23722"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &3 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -45,7 +45,7 @@ Checked:
     run: *2
   - method: POST
     uri: "/reserve"
-    headers: [[host, !bytes "127.0.0.1:20153"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICIyMjEyMDVjNDQ4ZTdhNzBlNzQ4ZDk0ZmNkMjdkMjEwMCIsICJleHAiOiAxNzk4Njc5OTU4LjUwNzYzNzN9.vVxqEl-l4UcLRYI8VzvPB4yVqPMfPWjxQmzKTrLYzTs'], [content-length, [51, 52]], *3]
+    headers: [[host, !bytes "127.0.0.1:23722"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICIxOTMwMjk2YTBkNDNkMzhjZjRmZjY2MGVjMmFkOTkyZSIsICJleHAiOiAxNzk4NzQ5MTI4LjAzOTE4MDN9.dsrJm2ZNfBN2lgVcKQQpXYRnCG6_Kvx3n-1ECmByTmQ'], [content-length, [51, 52]], *3]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -87,7 +87,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/reserve"
-    headers: [[host, !bytes "127.0.0.1:20153"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIyIiwgImp0aSI6ICI5Nzg4Mzk4OGRkMDNlNGE2YWFlOWE4YWJmOTIwMGY5NiIsICJleHAiOiAxNzk4Njc5OTU4Ljc0Nzk1NzJ9.Mit4scJrH1w40cf8wZ3045ALZ4jQk4fht0FBjcEzlsM'], [content-length, [51, 52]], *3]
+    headers: [[host, !bytes "127.0.0.1:23722"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIyIiwgImp0aSI6ICI5YTM4ODIyNGIzYzU2YzNmMzk1ZDU2Zjc5MzVkMTQzMiIsICJleHAiOiAxNzk4NzQ5MTI4LjMxMzQ3MDF9.5orHH63ta9puTP1pa0LxOd_5xSHVBvWkfj4FUKFgvgs'], [content-length, [51, 52]], *3]
     body: !bytes 'name=buyer2&password=correct-horse'
     is_partner: true
     has_job: false
@@ -139,13 +139,13 @@ Checked:
         endings: &44 {A: &36 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &35 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798676364.631265, length: 0.26693153381347656}
+          clock: {start: 1798745537.1991713, length: 0.5323452949523926}
           changes: *27
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &37 [12571, 20084, 25191, 27326, 33093, 34695, 35951, 36835, 37885, 37929, 38157, 39517, 39821, 40865, 41035, 42651, 42975, 43863, 44087, 45199, 46165, 46595]
+          ports: &37 [18649, 19284, 20704, 27944, 32917, 33009, 33771, 34313, 35143, 35147, 35649, 36317, 37269, 37589, 37927, 39639, 40669, 40877, 41393, 41523, 42241, 45409]
           delay_queues: []
           has_unread_keys: false
       - plan: &50 {order: [B, A], pauses: [], swaps_workers: false}
@@ -174,7 +174,7 @@ Checked:
         endings: &60 {A: *35, B: *36}
         logs: {}
         state:
-          clock: {start: 1798676364.9378428, length: 0.3321514129638672}
+          clock: {start: 1798745537.7745054, length: 0.6620125770568848}
           changes: *27
           calls: []
           violation: null
@@ -213,7 +213,7 @@ Checked:
             endings: *44
             logs: {}
             state:
-              clock: {start: 1798676365.326551, length: 0.31957435607910156}
+              clock: {start: 1798745538.5460591, length: 0.7668137550354004}
               changes: *27
               calls: []
               violation: null
@@ -251,7 +251,7 @@ Checked:
         endings: *44
         logs: {}
         state:
-          clock: {start: 1798676366.2397313, length: 0.15325164794921875}
+          clock: {start: 1798745540.8478646, length: 0.42584991455078125}
           changes: *27
           calls: []
           violation: null
@@ -278,7 +278,7 @@ Checked:
         endings: *60
         logs: {}
         state:
-          clock: {start: 1798676366.4021742, length: 0.07714629173278809}
+          clock: {start: 1798745540.1057925, length: 0.6178379058837891}
           changes: &93
           - *61
           - *62
@@ -304,7 +304,7 @@ Checked:
           endings: *44
           logs: {}
           state:
-            clock: {start: 1798676367.6729078, length: 0.3005192279815674}
+            clock: {start: 1798745543.934451, length: 0.4541471004486084}
             changes: *27
             calls: []
             violation: null
@@ -345,7 +345,7 @@ Checked:
             endings: &82 {A: *36, B: *36}
             logs: {}
             state:
-              clock: {start: 1798676366.4970908, length: 0.31871604919433594}
+              clock: {start: 1798745541.4108531, length: 0.7637984752655029}
               changes: &83
               - {table: *6, row: ["2", "-1"], count: 1}
               - *62
@@ -372,7 +372,7 @@ Checked:
             endings: *82
             logs: {}
             state:
-              clock: {start: 1798676368.003799, length: 0.24932432174682617}
+              clock: {start: 1798745542.3357546, length: 0.8680408000946045}
               changes: *83
               calls: []
               violation: null
@@ -391,7 +391,7 @@ Checked:
             endings: *82
             logs: {}
             state:
-              clock: {start: 1798676368.301655, length: 0.23094940185546875}
+              clock: {start: 1798745543.2737746, length: 0.5863637924194336}
               changes: *83
               calls: []
               violation: null
@@ -403,6 +403,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *22, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*24], swaps_workers: false}
@@ -435,7 +436,7 @@ Checked:
             endings: *82
             logs: {}
             state:
-              clock: {start: 1798676368.5837362, length: 0.274808406829834}
+              clock: {start: 1798745545.450866, length: 0.7133152484893799}
               changes: *83
               calls: []
               violation: null
@@ -460,7 +461,7 @@ Checked:
           endings: *60
           logs: {}
           state:
-            clock: {start: 1798676370.8383973, length: 0.3270378112792969}
+            clock: {start: 1798745557.0345693, length: 0.6899223327636719}
             changes: *93
             calls: []
             violation: null
@@ -475,9 +476,9 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*22, [&94 {file: shop.py, line: 91, function: sql, is_package: false}, &96 {file: shop.py, line: 302, function: post_reserve, is_package: false}, &95 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*23, [*94, &97 {file: shop.py, line: 304, function: post_reserve, is_package: false}, *95]]]
-          naming_table: [[1062175547, *96], [1490745057, *97]]
-        fix: {Tried: [{ForUpdate: 1062175547}, {Unfinished: {schedules: 3}}]}
+          traces: [[*22, [&95 {file: shop.py, line: 302, function: post_reserve, is_package: false}, &94 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*23, [&96 {file: shop.py, line: 304, function: post_reserve, is_package: false}, *94]]]
+          naming_table: [[1062175547, *95], [1490745057, *96]]
+        fix: {Tried: [{ForUpdate: 1062175547}, {Unfinished: {schedules: 3, left: 5, errors: []}}]}
   unchecked: []
   independent: []
   aborted: null

@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [audit, counters, order_lines, orders, products, sessions, uploads, users]
     indirect: []
@@ -13,11 +13,11 @@ Checked:
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
-  recording: {requests: 6, writing: 5, merged: 0, filtered: 3, checked: &86 [POST /orders/*/cancel, POST /orders/*/cancel (last)], left_out: [], invalid_pairs: 1, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 6, writing: 5, merged: 0, filtered: 3, checked: &87 [POST /orders/*/cancel, POST /orders/*/cancel (last)], left_out: [], expired: [], invalid_pairs: 1, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/login"
-    headers: [[host, !bytes "127.0.0.1:20557"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:14695"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -36,7 +36,7 @@ Checked:
       state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
   - method: POST
     uri: "/like"
-    headers: &4 [[host, !bytes "127.0.0.1:20557"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI4OTJhZWEwYmQxMGY4ZDMxYzYyYTIwMTE0NDgyNWJlZiIsICJleHAiOiAxNzk4Njc5OTQ4LjQwMDUwMDN9.r4kXDFXt7d0h8bitLB5jvImQ9VrP726lHmpr5MmZa9A'], [content-length, [51, 52]], *1]
+    headers: &4 [[host, !bytes "127.0.0.1:14695"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI2NzNmZTZiNGVhMDk4MzQ1YjRjZGY5MTNiZGUzMmRkMiIsICJleHAiOiAxNzk4NzQ5MDc2LjIyMDE3NDN9.UeuRWXptp9kvv_V0Ljw60APTFViXuqy5oPNT-C9u13Y'], [content-length, [51, 52]], *1]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -210,19 +210,19 @@ Checked:
         - *14
         - {slot: B, statement: *18, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &26 {Rows: {columns: [units], first: [], count: 0}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &37 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Ended: B}]
-        trace: &38 [&32 [{id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 0], &33 [{id: *20, position: 0, pauses_before: 0, is_uncontended: false}, 1], &89 [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 2], &90 [{id: &27 {actor: B, label: 2317370929, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        trace: &38 [&32 [{id: *19, position: 0, pauses_before: 0, is_uncontended: false}, 0], &33 [{id: *20, position: 0, pauses_before: 0, is_uncontended: false}, 1], &90 [{id: *21, position: 0, pauses_before: 0, is_uncontended: false}, 2], &91 [{id: &27 {actor: B, label: 2317370929, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: &34 [*22, {slot: B, request: POST /orders/1/cancel, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &35 {A: &29 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &28 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798676354.458588, length: 0.13040423393249512}
+          clock: {start: 1798745487.3087704, length: 0.768751859664917}
           changes: *23
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &30 [17589, 25903, 27548, 28517, 32861, 33489, 33971, 35061, 36169, 36583, 37143, 37577, 38267, 38633, 39725, 40103, 40841, 42131, 42277, 42539, 44049, 44193]
+          ports: &30 [12982, 14595, 17904, 24942, 32903, 33899, 34463, 34709, 35153, 36483, 37329, 37331, 37665, 37877, 39803, 43001, 43845, 43851, 44257, 45563, 46731, 46841]
           delay_queues: []
           has_unread_keys: false
       - plan: &65 {order: [B, A], pauses: [], swaps_workers: false}
@@ -233,13 +233,13 @@ Checked:
         - &67 {slot: B, statement: *25, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *18, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *26, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &68 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Ended: A}]
-        trace: &69 [&93 [{id: *27, position: 0, pauses_before: 0, is_uncontended: false}, 0], &94 [{id: &40 {actor: B, label: 2896341151, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], &95 [{id: &41 {actor: B, label: 842425575, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2], &96 [{id: *19, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
+        trace: &69 [&94 [{id: *27, position: 0, pauses_before: 0, is_uncontended: false}, 0], &95 [{id: &40 {actor: B, label: 2896341151, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], &96 [{id: &41 {actor: B, label: 842425575, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2], &97 [{id: *19, position: 1, pauses_before: 0, is_uncontended: true}, 3]]
         reached: 0
         exchanges: [&43 {slot: B, request: POST /orders/1/cancel, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: POST /orders/1/cancel, status: 404, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &70 {A: *28, B: *29}
         logs: {}
         state:
-          clock: {start: 1798676354.634835, length: 0.1103811264038086}
+          clock: {start: 1798745488.1930363, length: 0.665656328201294}
           changes: *23
           calls: []
           violation: null
@@ -256,13 +256,13 @@ Checked:
             fault: null
             steps: *31
             events: &73 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: B}, {Answered: 2}, {Ended: A}]
-            trace: &74 [*32, *33, &99 [&39 {id: *27, position: 1, pauses_before: 1, is_uncontended: false}, 3], &102 [&42 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
+            trace: &74 [*32, *33, &100 [&39 {id: *27, position: 1, pauses_before: 1, is_uncontended: false}, 3], &103 [&42 {id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 2]]
             reached: 1
             exchanges: *34
             endings: *35
             logs: {}
             state:
-              clock: {start: 1798676354.7609975, length: 0.14934778213500977}
+              clock: {start: 1798745488.9196098, length: 0.5155599117279053}
               changes: *23
               calls: []
               violation: null
@@ -287,7 +287,7 @@ Checked:
           endings: *35
           logs: {}
           state:
-            clock: {start: 1798676355.8426008, length: 0.17052793502807617}
+            clock: {start: 1798745490.1915138, length: 0.15549445152282715}
             changes: *23
             calls: []
             violation: null
@@ -311,8 +311,8 @@ Checked:
             trace: &51
             - *32
             - [*39, 2]
-            - [&100 {id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&101 {id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - [&101 {id: *40, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&102 {id: *41, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *20, position: 0, pauses_before: 1, is_uncontended: true}, 1]
             - [*42, 5]
             reached: 1
@@ -320,7 +320,7 @@ Checked:
             endings: &53 {A: *29, B: *29}
             logs: {}
             state:
-              clock: {start: 1798676354.9605575, length: 0.21618223190307617}
+              clock: {start: 1798745489.5312333, length: 0.5131604671478271}
               changes: &54
               - *44
               - *45
@@ -345,7 +345,7 @@ Checked:
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798676356.0387454, length: 0.18593883514404297}
+              clock: {start: 1798745490.426799, length: 0.4211239814758301}
               changes: *54
               calls: []
               violation: null
@@ -364,7 +364,7 @@ Checked:
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798676356.2597656, length: 0.10286569595336914}
+              clock: {start: 1798745490.9294899, length: 0.46758389472961426}
               changes: *54
               calls: []
               violation: null
@@ -376,14 +376,18 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: &85
+      - &85 {Window: [[race, 2], {opener: *19, unaffected: []}]}
+    follow_ups: &86
     - - race
       - 2
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*19, [&55 {file: shop.py, line: 91, function: sql, is_package: false}, &57 {file: shop.py, line: 279, function: post_cancel, is_package: false}, &56 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*20, [*55, &58 {file: shop.py, line: 282, function: post_cancel, is_package: false}, *56]]]
-          naming_table: [[2317370929, *57], [2896341151, *58]]
+          traces:
+          - [*19, [&56 {file: shop.py, line: 279, function: post_cancel, is_package: false}, &55 {file: shop.py, line: 178, function: dispatch, is_package: false}]]
+          - [*20, [&57 {file: shop.py, line: 282, function: post_cancel, is_package: false}, *55]]
+          - [*21, [&58 {file: shop.py, line: 283, function: post_cancel, is_package: false}, *55]]
+          naming_table: [[2317370929, *56], [2896341151, *57], [842425575, *58]]
         fix: Untried
   - operations: [[POST /orders/*/cancel (last), POST /orders/*/cancel (last)], false]
     progress: *59
@@ -404,7 +408,7 @@ Checked:
         endings: *35
         logs: {}
         state:
-          clock: {start: 1798676356.6033986, length: 0.15046429634094238}
+          clock: {start: 1798745491.8374941, length: 0.4701223373413086}
           changes: *64
           calls: []
           violation: null
@@ -416,8 +420,8 @@ Checked:
       - plan: *65
         fault: null
         steps:
-        - &91 {slot: B, statement: *62, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &92 {slot: B, statement: *66, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &92 {slot: B, statement: *62, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &93 {slot: B, statement: *66, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *67
         - {slot: A, statement: *62, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *26, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *68
@@ -427,7 +431,7 @@ Checked:
         endings: *70
         logs: {}
         state:
-          clock: {start: 1798676356.7857647, length: 0.30985260009765625}
+          clock: {start: 1798745492.3977726, length: 0.6072287559509277}
           changes: *64
           calls: []
           violation: null
@@ -450,7 +454,7 @@ Checked:
             endings: *35
             logs: {}
             state:
-              clock: {start: 1798676357.1620307, length: 0.2181682586669922}
+              clock: {start: 1798745493.135922, length: 0.5060141086578369}
               changes: *64
               calls: []
               violation: null
@@ -475,7 +479,7 @@ Checked:
           endings: *35
           logs: {}
           state:
-            clock: {start: 1798676358.0218153, length: 0.19571995735168457}
+            clock: {start: 1798745494.3649235, length: 0.32221078872680664}
             changes: *64
             calls: []
             violation: null
@@ -491,8 +495,8 @@ Checked:
             steps: &82
             - *60
             - {slot: A, statement: *66, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *76, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &87 {slot: B, statement: *62, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - &88 {slot: B, statement: *66, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &88 {slot: B, statement: *62, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &89 {slot: B, statement: *66, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *77
             - *14
             events: *50
@@ -502,7 +506,7 @@ Checked:
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798676357.4134414, length: 0.2639455795288086}
+              clock: {start: 1798745493.7564847, length: 0.5674657821655273}
               changes: &84
               - *79
               - *80
@@ -527,7 +531,7 @@ Checked:
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798676358.2807877, length: 0.27244138717651367}
+              clock: {start: 1798745494.755092, length: 0.541820764541626}
               changes: *84
               calls: []
               violation: null
@@ -546,7 +550,7 @@ Checked:
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798676358.592072, length: 0.2654247283935547}
+              clock: {start: 1798745495.4145002, length: 0.7163581848144531}
               changes: *84
               calls: []
               violation: null
@@ -558,36 +562,37 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: *85
-  - operations: [*86, false]
+      - *85
+    follow_ups: *86
+  - operations: [*87, false]
     progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [1, 6]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
     background_tables: []
     evidence:
       serial:
       - plan: *36
         fault: null
-        steps: &98
+        steps: &99
         - *16
         - *17
         - *14
-        - *87
         - *88
+        - *89
         - *77
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}]
         trace:
         - *32
         - *33
-        - *89
         - *90
+        - *91
         - [{id: *40, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [{id: *41, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &103 [*22, *78]
+        exchanges: &104 [*22, *78]
         endings: *53
         logs: {}
         state:
-          clock: {start: 1798676359.63832, length: 0.2564198970794678}
-          changes: &97
+          clock: {start: 1798745498.7805624, length: 0.39120054244995117}
+          changes: &98
           - *44
           - *79
           - *45
@@ -603,28 +608,28 @@ Checked:
           has_unread_keys: false
       - plan: *65
         fault: null
-        steps: &104
-        - *91
+        steps: &105
         - *92
+        - *93
         - *67
         - {slot: A, statement: *18, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *24, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *25, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace:
-        - *93
         - *94
         - *95
         - *96
+        - *97
         - [{id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [{id: *21, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
-        exchanges: &105 [*78, *22]
+        exchanges: &106 [*78, *22]
         endings: *53
         logs: {}
         state:
-          clock: {start: 1798676359.942283, length: 0.25432753562927246}
-          changes: *97
+          clock: {start: 1798745497.9935606, length: 0.6670386791229248}
+          changes: *98
           calls: []
           violation: null
           keys: []
@@ -638,22 +643,22 @@ Checked:
           run:
             plan: *71
             fault: null
-            steps: *98
+            steps: *99
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 2}, {Ended: A}]
             trace:
             - *32
             - *33
-            - *99
-            - [*100, 4]
-            - [*101, 5]
-            - *102
+            - *100
+            - [*101, 4]
+            - [*102, 5]
+            - *103
             reached: 1
-            exchanges: *103
+            exchanges: *104
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798676360.2482426, length: 0.2865471839904785}
-              changes: *97
+              clock: {start: 1798745499.3253176, length: 0.493314266204834}
+              changes: *98
               calls: []
               violation: null
               keys: []
@@ -670,22 +675,22 @@ Checked:
           run:
             plan: {order: [B, A], pauses: [*41], swaps_workers: false}
             fault: null
-            steps: *104
+            steps: *105
             events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 2}, {Ended: B}]
             trace:
-            - *93
             - *94
+            - *95
             - [{id: *19, position: 1, pauses_before: 1, is_uncontended: false}, 3]
             - [{id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 5]
             - [{id: *41, position: 0, pauses_before: 1, is_uncontended: true}, 2]
             reached: 1
-            exchanges: *105
+            exchanges: *106
             endings: *53
             logs: {}
             state:
-              clock: {start: 1798676360.8938706, length: 0.2348499298095703}
-              changes: *97
+              clock: {start: 1798745500.7697039, length: 0.8380744457244873}
+              changes: *98
               calls: []
               violation: null
               keys: []

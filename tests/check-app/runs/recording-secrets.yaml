@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [audit, counters, order_lines, orders, products, sessions, uploads, users]
     indirect: []
@@ -13,11 +13,11 @@ Checked:
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
-  recording: {requests: 2, writing: 1, merged: 0, filtered: 0, checked: [POST /audit], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 1, merged: 0, filtered: 0, checked: [POST /audit], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/login"
-    headers: [[host, !bytes "127.0.0.1:15813"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:17189"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -36,7 +36,7 @@ Checked:
       state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
   - method: POST
     uri: "/audit"
-    headers: [[host, !bytes "127.0.0.1:15813"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0'], [content-length, [51, 52]], *1]
+    headers: [[host, !bytes "127.0.0.1:17189"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg'], [content-length, [51, 52]], *1]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -47,7 +47,7 @@ Checked:
       fault: null
       steps:
       - &3 {slot: A, statement: &5 {Sql: [[SELECT count(*) FROM audit WHERE password = $1, ["'correct-horse'"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &10 {Rows: {columns: [count], first: ["0"], count: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-      - &4 {slot: A, statement: &11 {Sql: [['INSERT INTO audit (password, cookie, header) VALUES ($1, $2, $3)', ["'correct-horse'", "'eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI\u2026'", 'NULL']]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &12 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+      - &4 {slot: A, statement: &11 {Sql: [['INSERT INTO audit (password, cookie, header) VALUES ($1, $2, $3)', ["'correct-horse'", "'eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODk\u2026'", 'NULL']]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &12 {Written: {matched: 1, changed: 1}}, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
       events: []
       trace: [[{id: &6 {actor: A, label: 2814657960, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: &7 {actor: A, label: 2815619394, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: true}, 1]]
       reached: 0
@@ -62,7 +62,7 @@ Checked:
             columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: password, is_key: false, data_type: "", is_generated: false}, {name: cookie, is_key: false, data_type: "", is_generated: false}, {name: header, is_key: false, data_type: "", is_generated: false}]
             quoted: public.audit
             is_view: false
-          row: ["1", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+          row: ["1", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
           count: 1
         calls: []
         violation: null
@@ -84,41 +84,41 @@ Checked:
         - *4
         - {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &13 {Rows: {columns: [count], first: ["1"], count: 1}}, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &20 [{Answered: 0}, {Answered: 1}, {Ended: A}, {Answered: 2}, {Ended: B}]
-        trace: &21 [&33 [&24 {id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&25 {id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&26 {id: &14 {actor: B, label: 2814657960, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        trace: &21 [&24 [{id: *6, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: &14 {actor: B, label: 2814657960, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
         exchanges: &22 [*8, {slot: B, request: POST /audit, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &23 {A: &16 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &15 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798676377.9230032, length: 0.09819984436035156}
+          clock: {start: 1798745555.5018487, length: 0.3563809394836426}
           changes:
           - table: *9
-            row: ["3", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+            row: ["3", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
             count: 1
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &17 [17583, 20450, 24029, 28082, 33051, 34861, 35035, 35759, 36893, 37909, 38003, 38513, 38613, 38865, 39247, 40711, 40995, 42799, 44909, 45121, 45189, 46103]
+          ports: &17 [14950, 20738, 21244, 29140, 33013, 34501, 34773, 35193, 36439, 37435, 37495, 38879, 42381, 42701, 43749, 44223, 44341, 44579, 44905, 45367, 45947, 45975]
           delay_queues: []
           has_unread_keys: false
-      - plan: &27 {order: [B, A], pauses: [], swaps_workers: false}
+      - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
         - {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *11, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *12, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Ended: A}]
-        trace: [[&28 {id: *14, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&29 {id: &34 {actor: B, label: 2815619394, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [&30 {id: *6, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
+        trace: [[{id: *14, position: 0, pauses_before: 0, is_uncontended: false}, 0], [{id: &25 {actor: B, label: 2815619394, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1], [{id: *6, position: 1, pauses_before: 0, is_uncontended: true}, 2]]
         reached: 0
-        exchanges: &31 [&35 {slot: B, request: POST /audit, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: POST /audit, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
-        endings: &32 {A: *15, B: *16}
+        exchanges: [&26 {slot: B, request: POST /audit, status: 201, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}, {slot: A, request: POST /audit, status: 409, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
+        endings: {A: *15, B: *16}
         logs: {}
         state:
-          clock: {start: 1798676378.0333226, length: 0.1080026626586914}
+          clock: {start: 1798745555.8891642, length: 0.2795851230621338}
           changes:
           - table: *9
-            row: ["4", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+            row: ["4", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
             count: 1
           calls: []
           violation: null
@@ -140,10 +140,10 @@ Checked:
           endings: *23
           logs: {}
           state:
-            clock: {start: 1798676378.3979292, length: 0.1615593433380127}
+            clock: {start: 1798745556.603169, length: 0.49293088912963867}
             changes:
             - table: *9
-              row: ["7", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+              row: ["7", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
               count: 1
             calls: []
             violation: null
@@ -163,108 +163,10 @@ Checked:
           endings: *23
           logs: {}
           state:
-            clock: {start: 1798676379.232578, length: 0.25281429290771484}
+            clock: {start: 1798745558.865025, length: 0.45548295974731445}
             changes:
             - table: *9
-              row: ["8", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *17
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *18
-          fault: null
-          steps: *19
-          events: *20
-          trace: *21
-          reached: 0
-          exchanges: *22
-          endings: *23
-          logs: {}
-          state:
-            clock: {start: 1798676379.5238109, length: 0.13293719291687012}
-            changes:
-            - table: *9
-              row: ["9", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *17
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *18
-          fault: null
-          steps: *19
-          events: *20
-          trace: *21
-          reached: 0
-          exchanges: *22
-          endings: *23
-          logs: {}
-          state:
-            clock: {start: 1798676379.6941917, length: 1.2583670616149902}
-            changes:
-            - table: *9
-              row: ["10", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *17
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *18
-          fault: null
-          steps:
-          - {slot: B, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: A, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *12, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 0}, {Ended: B}]
-          trace: [[*24, 1], [*25, 2], [*26, 0]]
-          reached: 0
-          exchanges: *22
-          endings: *23
-          logs: {}
-          state:
-            clock: {start: 1798676380.9828544, length: 0.10523343086242676}
-            changes:
-            - table: *9
-              row: ["11", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
-              count: 1
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *17
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *27
-          fault: null
-          steps:
-          - {slot: A, statement: *5, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *13, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          - {slot: B, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *12, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-          events: [{Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 0}, {Ended: A}]
-          trace: [[*28, 1], [*29, 2], [*30, 0]]
-          reached: 0
-          exchanges: *31
-          endings: *32
-          logs: {}
-          state:
-            clock: {start: 1798676381.1288075, length: 0.11214590072631836}
-            changes:
-            - table: *9
-              row: ["12", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+              row: ["12", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
               count: 1
             calls: []
             violation: null
@@ -275,27 +177,27 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &36 {order: [A, B], pauses: [*7], swaps_workers: false}
+            plan: &27 {order: [A, B], pauses: [*7], swaps_workers: false}
             fault: null
-            steps: &37
+            steps: &28
             - *3
             - *4
             - {slot: B, statement: *5, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *11, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *12, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            events: &38 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
-            trace: &39 [*33, [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *34, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *7, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
+            events: &29 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 1}, {Ended: A}]
+            trace: &30 [*24, [{id: *14, position: 1, pauses_before: 1, is_uncontended: false}, 2], [{id: *25, position: 1, pauses_before: 1, is_uncontended: false}, 3], [{id: *7, position: 0, pauses_before: 1, is_uncontended: true}, 1]]
             reached: 1
-            exchanges: &40 [*8, *35]
-            endings: &41 {A: *16, B: *16}
+            exchanges: &31 [*8, *26]
+            endings: &32 {A: *16, B: *16}
             logs: {}
             state:
-              clock: {start: 1798676378.172802, length: 0.19272184371948242}
+              clock: {start: 1798745556.2366338, length: 0.2714059352874756}
               changes:
               - table: *9
-                row: ["5", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+                row: ["5", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
                 count: 1
               - table: *9
-                row: ["6", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+                row: ["6", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
                 count: 1
               calls: []
               violation: null
@@ -306,23 +208,48 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *36
+          - plan: *27
             fault: null
-            steps: *37
-            events: *38
-            trace: *39
+            steps: *28
+            events: *29
+            trace: *30
             reached: 1
-            exchanges: *40
-            endings: *41
+            exchanges: *31
+            endings: *32
             logs: {}
             state:
-              clock: {start: 1798676381.2602446, length: 0.1410660743713379}
+              clock: {start: 1798745557.2574492, length: 0.6072630882263184}
               changes:
               - table: *9
-                row: ["13", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+                row: ["8", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
                 count: 1
               - table: *9
-                row: ["14", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICJlOGI0YjEwYzgxMDljNTQ2N2Q3NzE0NzM4ZGFhMTA5NiIsICJleHAiOiAxNzk4Njc5OTcxLjc4NDAwMTR9.7jSGKH1e1vpeIpOC9DFlEM6qUzOvZYWoTnbC2TUQJq0, null]
+                row: ["9", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *17
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *27
+            fault: null
+            steps: *28
+            events: *29
+            trace: *30
+            reached: 1
+            exchanges: *31
+            endings: *32
+            logs: {}
+            state:
+              clock: {start: 1798745557.944919, length: 0.8485891819000244}
+              changes:
+              - table: *9
+                row: ["10", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
+                count: 1
+              - table: *9
+                row: ["11", correct-horse, eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICI0ODkwYjFiMDJmNjQ4NDc2YWNiMjhmMmJmOTBlODlmNyIsICJleHAiOiAxNzk4NzQ5MTQ4LjA2NDkwNjZ9.RAT8oSqs2z0uR8dAeyvx4ev7FWBGj_B02GyomDHv4Qg, null]
                 count: 1
               calls: []
               violation: null
@@ -334,14 +261,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *6, unaffected: []}]}
     follow_ups:
     - - race
       - 1
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*6, [&42 {file: shop.py, line: 91, function: sql, is_package: false}, &44 {file: shop.py, line: 382, function: post_audit, is_package: false}, &43 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*7, [*42, &45 {file: shop.py, line: 384, function: post_audit, is_package: false}, *43]]]
-          naming_table: [[2814657960, *44], [2815619394, *45]]
+          traces: [[*6, [&33 {file: shop.py, line: 91, function: sql, is_package: false}, &35 {file: shop.py, line: 382, function: post_audit, is_package: false}, &34 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*7, [*33, &36 {file: shop.py, line: 384, function: post_audit, is_package: false}, *34]]]
+          naming_table: [[2814657960, *35], [2815619394, *36]]
         fix: Untried
   unchecked: []
   independent: []

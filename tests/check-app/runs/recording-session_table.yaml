@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -13,11 +13,11 @@ Checked:
     cascading: []
     neighbours: {}
     is_mutable: false
-  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /restock, POST /add_to_cart], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 2, writing: 2, merged: 0, filtered: 0, checked: [POST /restock, POST /add_to_cart], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/restock"
-    headers: &2 [[host, !bytes "127.0.0.1:29910"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:29540"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -102,7 +102,7 @@ Checked:
         endings: &15 {A: &11 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *11}
         logs: {}
         state:
-          clock: {start: 1798676392.9774802, length: 0.1681826114654541}
+          clock: {start: 1798745732.777166, length: 0.22331500053405762}
           changes: &16
           - *12
           - table: *1
@@ -112,7 +112,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &17 [23496, 23920, 27806, 28227, 33209, 34437, 34819, 35973, 36839, 37047, 37713, 38347, 38743, 38889, 39207, 39605, 40257, 40333, 41727, 43983, 45289, 45459]
+          ports: &17 [12785, 12972, 19014, 21718, 33499, 35443, 35497, 36319, 37053, 37569, 37643, 38525, 39447, 39599, 41171, 41465, 42045, 43357, 44313, 44709, 44721, 46039]
           delay_queues: []
           has_unread_keys: false
       - plan: &28 {order: [B, A], pauses: [], swaps_workers: false}
@@ -127,7 +127,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676393.1758537, length: 0.1800220012664795}
+          clock: {start: 1798745733.0284433, length: 0.18497061729431152}
           changes: *16
           calls: []
           violation: null
@@ -150,7 +150,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676393.3786428, length: 0.14371776580810547}
+              clock: {start: 1798745733.239968, length: 0.18070030212402344}
               changes: *16
               calls: []
               violation: null
@@ -184,7 +184,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676393.5665576, length: 0.19072604179382324}
+          clock: {start: 1798745733.4964166, length: 0.2191169261932373}
           changes: &36 [{table: *6, row: ["1", cart book book], count: 1}, *27]
           calls: []
           violation: null
@@ -207,7 +207,7 @@ Checked:
         endings: *15
         logs: {}
         state:
-          clock: {start: 1798676393.775967, length: 0.20180916786193848}
+          clock: {start: 1798745733.75056, length: 0.194075345993042}
           changes: *36
           calls: []
           violation: null
@@ -229,7 +229,7 @@ Checked:
           endings: *15
           logs: {}
           state:
-            clock: {start: 1798676394.2130933, length: 0.19991683959960938}
+            clock: {start: 1798745734.2312949, length: 0.21211504936218262}
             changes: *36
             calls: []
             violation: null
@@ -249,7 +249,7 @@ Checked:
           endings: *15
           logs: {}
           state:
-            clock: {start: 1798676394.455801, length: 0.19175148010253906}
+            clock: {start: 1798745734.4708366, length: 0.2220747470855713}
             changes: *36
             calls: []
             violation: null
@@ -269,7 +269,7 @@ Checked:
           endings: *15
           logs: {}
           state:
-            clock: {start: 1798676395.0542028, length: 0.07259488105773926}
+            clock: {start: 1798745735.1462464, length: 0.15282416343688965}
             changes: *36
             calls: []
             violation: null
@@ -294,7 +294,7 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676394.003545, length: 0.1831967830657959}
+              clock: {start: 1798745733.9881675, length: 0.21651768684387207}
               changes: *46
               calls: []
               violation: null
@@ -315,7 +315,26 @@ Checked:
             endings: *15
             logs: {}
             state:
-              clock: {start: 1798676395.1370466, length: 0.07070469856262207}
+              clock: {start: 1798745734.7564614, length: 0.17715764045715332}
+              changes: *46
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *17
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *47
+            fault: null
+            steps: *48
+            events: *49
+            trace: *50
+            reached: 1
+            exchanges: *44
+            endings: *15
+            logs: {}
+            state:
+              clock: {start: 1798745734.957786, length: 0.1526041030883789}
               changes: *46
               calls: []
               violation: null
@@ -327,14 +346,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *24, unaffected: []}]}
     follow_ups:
     - - race
       - 1
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*24, [{file: server.py, line: 15, function: one, is_package: false}, &52 {file: server.py, line: 87, function: add_to_cart, is_package: false}, &51 {file: server.py, line: 135, function: do_POST, is_package: false}]], [*25, [&53 {file: server.py, line: 88, function: add_to_cart, is_package: false}, *51]]]
-          naming_table: [[1465608313, *52], [1424646164, *53]]
+          traces: [[*24, [{file: server.py, line: 15, function: one, is_package: false}, &51 {file: server.py, line: 87, function: add_to_cart, is_package: false}]], [*25, [&52 {file: server.py, line: 88, function: add_to_cart, is_package: false}]]]
+          naming_table: [[1465608313, *51], [1424646164, *52]]
         fix: Untried
   unchecked: []
   independent: []

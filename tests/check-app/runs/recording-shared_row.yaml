@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
   catalog:
     tables: [audit, counters, order_lines, orders, products, sessions, uploads, users]
     indirect: []
@@ -13,11 +13,11 @@ Checked:
     cascading: [orders]
     neighbours: {order_lines: [orders], orders: [order_lines]}
     is_mutable: false
-  recording: {requests: 4, writing: 3, merged: 0, filtered: 0, checked: [POST /restock, POST /orders, POST /take], left_out: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
+  recording: {requests: 4, writing: 3, merged: 0, filtered: 0, checked: [POST /restock, POST /orders, POST /take], left_out: [], expired: [], invalid_pairs: 0, unreached_pairs: 0, background_tables: [], failure: null}
   requests:
   - method: POST
     uri: "/login"
-    headers: [[host, !bytes "127.0.0.1:17714"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: [[host, !bytes "127.0.0.1:24915"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], &1 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -36,7 +36,7 @@ Checked:
       state: {clock: {start: 0.0, length: 0.0}, changes: [], calls: [], violation: null, keys: [], expired_keys: [], ports: [], delay_queues: [], has_unread_keys: false}
   - method: POST
     uri: "/restock"
-    headers: &4 [[host, !bytes "127.0.0.1:17714"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICIzYWI2NWVkNmFlZTlkNzdjM2M2ZjcxZmM4NTVjMjlkNiIsICJleHAiOiAxNzk4Njc5OTUyLjY3OTMzMzR9.9wNOYK_Q3GdU4BAyZv4dzQikvC-X5B_pUjk48mAryM8'], [content-length, [51, 52]], *1]
+    headers: &4 [[host, !bytes "127.0.0.1:24915"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [cookie, !bytes 'session=eyJzdWIiOiAiYnV5ZXIxIiwgImp0aSI6ICIxODgzOTcyNDUzZTJjNjUzMjdmNTNkY2M0MjcxNmJkOSIsICJleHAiOiAxNzk4NzQ5MDk0LjIxMjU2MDd9.jeeXXMDFBJFwM_oL8GOurMhXAuxZQWVW4AsT9_4e6j8'], [content-length, [51, 52]], *1]
     body: !bytes 'name=buyer1&password=correct-horse'
     is_partner: false
     has_job: false
@@ -117,7 +117,7 @@ Checked:
       logs: {}
       state:
         clock: {start: 0.0, length: 0.0}
-        changes: &97 [&112 {table: *3, row: ["1", "14"], count: 1}, &55 {table: *3, row: ["1", "15"], count: -1}]
+        changes: &97 [&111 {table: *3, row: ["1", "14"], count: 1}, &55 {table: *3, row: ["1", "15"], count: -1}]
         calls: []
         violation: null
         keys: []
@@ -137,34 +137,34 @@ Checked:
         - *9
         - &75 {slot: B, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Ended: A}, {Answered: 1}, {Ended: B}]
-        trace: [&108 [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&78 {id: &15 {actor: B, label: 842425575, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
+        trace: [&107 [{id: *11, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&78 {id: &15 {actor: B, label: 842425575, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
         exchanges: &21 [*12, &16 {slot: B, request: POST /restock, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: &17 {A: &13 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *13}
         logs: {}
         state:
-          clock: {start: 1798676358.0993254, length: 0.14015579223632812}
+          clock: {start: 1798745503.3882856, length: 0.6049456596374512}
           changes: &18 [{table: *3, row: ["1", "25"], count: 1}, *14]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &19 [12768, 15136, 18643, 24956, 34135, 34983, 35833, 36469, 38051, 38777, 39111, 40887, 41815, 42141, 42173, 42613, 43675, 43879, 45187, 45325, 45443, 46485]
+          ports: &19 [14500, 18438, 23007, 29509, 34301, 34303, 35113, 36205, 36257, 36283, 36469, 36625, 36669, 36937, 39161, 39225, 42897, 42931, 43495, 44109, 44191, 46567]
           delay_queues: []
           has_unread_keys: false
       - plan: &30 {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
         steps:
         - &79 {slot: B, statement: *10, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &114 {slot: A, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &113 {slot: A, statement: *10, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Ended: B}, {Answered: 1}, {Ended: A}]
-        trace: [&80 [{id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&119 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
+        trace: [&80 [{id: *15, position: 0, pauses_before: 0, is_uncontended: false}, 0], [&118 {id: *11, position: 1, pauses_before: 0, is_uncontended: true}, 1]]
         reached: 0
         exchanges: [*16, *12]
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676358.2745855, length: 0.23887205123901367}
+          clock: {start: 1798745504.0527265, length: 0.4480905532836914}
           changes: *18
           calls: []
           violation: null
@@ -187,7 +187,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676358.5661032, length: 0.2518923282623291}
+              clock: {start: 1798745504.602514, length: 0.5591840744018555}
               changes: *18
               calls: []
               violation: null
@@ -229,7 +229,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676358.8825467, length: 0.34667325019836426}
+          clock: {start: 1798745505.239229, length: 0.6097524166107178}
           changes:
           - {table: *28, row: ["3", "2"], count: 1}
           - {table: *28, row: ["4", "2"], count: 1}
@@ -264,7 +264,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676359.249766, length: 0.19043803215026855}
+          clock: {start: 1798745505.925949, length: 0.763282299041748}
           changes:
           - {table: *28, row: ["5", "2"], count: 1}
           - {table: *28, row: ["6", "2"], count: 1}
@@ -296,7 +296,7 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798676359.7793343, length: 0.30453014373779297}
+            clock: {start: 1798745507.6115613, length: 0.656965970993042}
             changes:
             - {table: *28, row: ["10", "2"], count: 1}
             - {table: *28, row: ["9", "2"], count: 1}
@@ -333,7 +333,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676359.4762821, length: 0.2615649700164795}
+              clock: {start: 1798745506.8784478, length: 0.5983695983886719}
               changes:
               - {table: *28, row: ["7", "2"], count: 1}
               - {table: *28, row: ["8", "2"], count: 1}
@@ -374,16 +374,16 @@ Checked:
         - &71 [{id: *50, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &76 [{id: *51, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - &77 [*52, 3]
-        - [&109 {id: &60 {actor: B, label: 3144987316, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [&110 {id: &61 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
-        - [&111 {id: &62 {actor: B, label: 586979730, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
+        - [&108 {id: &60 {actor: B, label: 3144987316, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [&109 {id: &61 {actor: B, label: 1062175547, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [&110 {id: &62 {actor: B, label: 586979730, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 6]
         - [*53, 7]
         reached: 0
         exchanges: &73 [*54, &65 {slot: B, request: POST /take, status: 200, location: null, is_dropped: false, is_graphql: false, sets_cookie: false, body: []}]
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676360.4844198, length: 0.2529423236846924}
+          clock: {start: 1798745509.2169304, length: 0.42119741439819336}
           changes: &66 [{table: *3, row: ["1", "13"], count: 1}, *55]
           calls: []
           violation: null
@@ -395,9 +395,9 @@ Checked:
       - plan: *30
         fault: null
         steps:
-        - &113 {slot: B, statement: *46, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &138 {slot: B, statement: *48, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *56, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &139 {slot: B, statement: *57, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &112 {slot: B, statement: *46, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *47, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &137 {slot: B, statement: *48, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *56, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &138 {slot: B, statement: *57, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *35
         - {slot: A, statement: *46, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *48, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *58, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
@@ -405,10 +405,10 @@ Checked:
         - *37
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Answered: 7}, {Ended: A}]
         trace:
-        - &115 [{id: *60, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &116 [{id: *61, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - &117 [{id: *62, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - &118 [*63, 3]
+        - &114 [{id: *60, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &115 [{id: *61, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &116 [{id: *62, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &117 [*63, 3]
         - [&81 {id: *49, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         - [&82 {id: *50, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         - [&83 {id: *51, position: 1, pauses_before: 0, is_uncontended: true}, 6]
@@ -418,7 +418,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676360.7612958, length: 0.31470775604248047}
+          clock: {start: 1798745509.7065861, length: 0.6096255779266357}
           changes: *66
           calls: []
           violation: null
@@ -457,7 +457,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676361.1361854, length: 0.30750417709350586}
+              clock: {start: 1798745510.3751123, length: 0.5954113006591797}
               changes: *66
               calls: []
               violation: null
@@ -497,7 +497,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676362.4260414, length: 0.2341442108154297}
+          clock: {start: 1798745513.7837043, length: 0.41344523429870605}
           changes: &84 [*55, {table: *3, row: ["1", "24"], count: 1}]
           calls: []
           violation: null
@@ -526,7 +526,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676362.6892884, length: 0.20923447608947754}
+          clock: {start: 1798745513.1826375, length: 0.5376455783843994}
           changes: *84
           calls: []
           violation: null
@@ -548,7 +548,7 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798676363.2213793, length: 0.23121047019958496}
+            clock: {start: 1798745515.1611083, length: 0.6901276111602783}
             changes: *84
             calls: []
             violation: null
@@ -568,27 +568,7 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798676363.4877322, length: 0.22660589218139648}
-            changes: *84
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *19
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *22
-          fault: null
-          steps: *89
-          events: *90
-          trace: *91
-          reached: 0
-          exchanges: *92
-          endings: *17
-          logs: {}
-          state:
-            clock: {start: 1798676364.0078263, length: 0.1936635971069336}
+            clock: {start: 1798745515.9733658, length: 0.5628337860107422}
             changes: *84
             calls: []
             violation: null
@@ -619,7 +599,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676362.9496682, length: 0.22709965705871582}
+              clock: {start: 1798745514.3958926, length: 0.7119157314300537}
               changes: *97
               calls: []
               violation: null
@@ -640,7 +620,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676364.2536066, length: 0.19437336921691895}
+              clock: {start: 1798745516.6429918, length: 0.6921672821044922}
               changes: *97
               calls: []
               violation: null
@@ -652,6 +632,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *50, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*27], swaps_workers: false}
@@ -669,7 +650,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676364.5025177, length: 0.23587298393249512}
+              clock: {start: 1798745518.1896968, length: 0.5448362827301025}
               changes: *84
               calls: []
               violation: null
@@ -705,7 +686,7 @@ Checked:
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676367.3084736, length: 0.189497709274292}
+              clock: {start: 1798745524.3732944, length: 0.5569901466369629}
               changes: *84
               calls: []
               violation: null
@@ -725,8 +706,8 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*50, &142 [&104 {file: shop.py, line: 91, function: sql, is_package: false}, &106 {file: shop.py, line: 294, function: post_take, is_package: false}, &105 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*51, &143 [*104, &107 {file: shop.py, line: 295, function: post_take, is_package: false}, *105]]]
-          naming_table: &144 [[1062175547, *106], [586979730, *107]]
+          traces: [[*50, &141 [&105 {file: shop.py, line: 294, function: post_take, is_package: false}, &104 {file: shop.py, line: 178, function: dispatch, is_package: false}]], [*51, &142 [&106 {file: shop.py, line: 295, function: post_take, is_package: false}, *104]]]
+          naming_table: &143 [[1062175547, *105], [586979730, *106]]
         fix: {Tried: [{ForUpdate: 1062175547}, {Verified: {schedules: 3, errors: []}}]}
   - operations: [[POST /restock, POST /take], false]
     progress: *74
@@ -735,26 +716,26 @@ Checked:
       serial:
       - plan: *22
         fault: null
-        steps: &121
+        steps: &120
         - *9
         - {slot: B, statement: *46, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *47, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *48, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *56, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *57, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &122 [{Answered: 0}, {Ended: A}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
-        trace: &123
-        - *108
-        - [*109, 1]
-        - [*110, 2]
-        - [*111, 3]
+        events: &121 [{Answered: 0}, {Ended: A}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Ended: B}]
+        trace: &122
+        - *107
+        - [*108, 1]
+        - [*109, 2]
+        - [*110, 3]
         - [*53, 4]
         reached: 0
-        exchanges: &124 [*12, *65]
+        exchanges: &123 [*12, *65]
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676364.9301562, length: 0.21313691139221191}
-          changes: &120 [*112, *14]
+          clock: {start: 1798745519.4719992, length: 0.48072361946105957}
+          changes: &119 [*111, *14]
           calls: []
           violation: null
           keys: []
@@ -764,26 +745,26 @@ Checked:
           has_unread_keys: false
       - plan: *30
         fault: null
-        steps: &125
-        - *113
-        - &129 {slot: B, statement: *48, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &130 {slot: B, statement: {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["4"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &124
+        - *112
+        - &128 {slot: B, statement: *48, preamble: [], session: {Sql: 1}, stage: Delivered, reply: {Rows: {columns: [stock], first: ["5"], count: 1}}, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &129 {slot: B, statement: {Sql: [[UPDATE products SET stock = $1 WHERE id = 1, ["4"]]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - *35
+        - *113
+        events: &125 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Ended: A}]
+        trace: &126
         - *114
-        events: &126 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Ended: A}]
-        trace: &127
         - *115
         - *116
         - *117
-        - *118
-        - [*119, 4]
+        - [*118, 4]
         reached: 0
-        exchanges: &128 [*65, *12]
+        exchanges: &127 [*65, *12]
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676365.157849, length: 0.25487709045410156}
-          changes: *120
+          clock: {start: 1798745518.9067159, length: 0.477719783782959}
+          changes: *119
           calls: []
           violation: null
           keys: []
@@ -796,16 +777,16 @@ Checked:
       - Reference:
           plan: *22
           fault: null
-          steps: *121
-          events: *122
-          trace: *123
+          steps: *120
+          events: *121
+          trace: *122
           reached: 0
-          exchanges: *124
+          exchanges: *123
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798676365.7456548, length: 0.25012683868408203}
-            changes: *120
+            clock: {start: 1798745520.616148, length: 0.49484801292419434}
+            changes: *119
             calls: []
             violation: null
             keys: []
@@ -816,36 +797,16 @@ Checked:
       - Reference:
           plan: *30
           fault: null
-          steps: *125
-          events: *126
-          trace: *127
+          steps: *124
+          events: *125
+          trace: *126
           reached: 0
-          exchanges: *128
+          exchanges: *127
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798676366.0314636, length: 0.20662498474121094}
-            changes: *120
-            calls: []
-            violation: null
-            keys: []
-            expired_keys: []
-            ports: *19
-            delay_queues: []
-            has_unread_keys: false
-      - Reference:
-          plan: *22
-          fault: null
-          steps: *121
-          events: *122
-          trace: *123
-          reached: 0
-          exchanges: *124
-          endings: *17
-          logs: {}
-          state:
-            clock: {start: 1798676366.4686916, length: 0.2651712894439697}
-            changes: *120
+            clock: {start: 1798745521.2246544, length: 0.5758719444274902}
+            changes: *119
             calls: []
             violation: null
             keys: []
@@ -855,28 +816,28 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &131 {order: [B, A], pauses: [*62], swaps_workers: false}
+            plan: &130 {order: [B, A], pauses: [*62], swaps_workers: false}
             fault: null
-            steps: &132
-            - *113
+            steps: &131
+            - *112
+            - *128
             - *129
-            - *130
-            - *114
+            - *113
             - *35
-            events: &133 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Ended: B}]
-            trace: &134
+            events: &132 [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Ended: A}, {Answered: 2}, {Answered: 4}, {Ended: B}]
+            trace: &133
+            - *114
             - *115
-            - *116
-            - [&136 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&140 {id: *62, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - &141 [&137 {id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 4]
+            - [&135 {id: *11, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [&139 {id: *62, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - &140 [&136 {id: *33, position: 0, pauses_before: 1, is_uncontended: true}, 4]
             reached: 1
-            exchanges: *128
+            exchanges: *127
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676365.44399, length: 0.27376222610473633}
-              changes: &135 [{table: *3, row: ["1", "4"], count: 1}, *14]
+              clock: {start: 1798745520.056087, length: 0.4527115821838379}
+              changes: &134 [{table: *3, row: ["1", "4"], count: 1}, *14]
               calls: []
               violation: null
               keys: []
@@ -886,18 +847,18 @@ Checked:
               has_unread_keys: false
           number: 1
           replays:
-          - plan: *131
+          - plan: *130
             fault: null
-            steps: *132
-            events: *133
-            trace: *134
+            steps: *131
+            events: *132
+            trace: *133
             reached: 1
-            exchanges: *128
+            exchanges: *127
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676366.804847, length: 0.22300291061401367}
-              changes: *135
+              clock: {start: 1798745521.9969475, length: 0.4863600730895996}
+              changes: *134
               calls: []
               violation: null
               keys: []
@@ -908,25 +869,26 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[race, 1], {opener: *61, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [B, A], pauses: [*33], swaps_workers: false}
             fault: null
-            steps: *125
+            steps: *124
             events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Waited: 4}, {Answered: 3}, {Answered: 4}, {Ended: B}, {Ended: A}]
             trace:
+            - *114
             - *115
             - *116
-            - *117
-            - [*136, 4]
-            - [*137, 3]
+            - [*135, 4]
+            - [*136, 3]
             reached: 1
-            exchanges: *128
+            exchanges: *127
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676367.073963, length: 0.1849963665008545}
-              changes: *120
+              clock: {start: 1798745523.4822083, length: 0.7073357105255127}
+              changes: *119
               calls: []
               violation: null
               keys: []
@@ -944,25 +906,25 @@ Checked:
             plan: {order: [B, A], pauses: [*61], swaps_workers: false}
             fault: null
             steps:
+            - *112
+            - *137
             - *113
             - *138
-            - *114
-            - *139
             - *35
             events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Ended: A}, {Answered: 1}, {Answered: 3}, {Answered: 4}, {Ended: B}]
             trace:
-            - *115
-            - [*136, 2]
+            - *114
+            - [*135, 2]
             - [{id: *61, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - [*140, 3]
-            - *141
+            - [*139, 3]
+            - *140
             reached: 1
-            exchanges: *128
+            exchanges: *127
             endings: *17
             logs: {}
             state:
-              clock: {start: 1798676367.5405216, length: 0.2049400806427002}
-              changes: *120
+              clock: {start: 1798745525.1157413, length: 0.7084100246429443}
+              changes: *119
               calls: []
               violation: null
               keys: []
@@ -981,9 +943,9 @@ Checked:
       - window_end: null
         sources:
           was_tried: true
-          traces: [[*61, *142], [*62, *143]]
-          naming_table: *144
-        fix: Untried
+          traces: [[*61, *141], [*62, *142]]
+          naming_table: *143
+        fix: Abandoned
   unchecked: []
   independent: []
   aborted: null

@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -34,13 +34,13 @@ Checked:
         endings: &9 {A: &2 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *2}
         logs: {}
         state:
-          clock: {start: 1798676327.2174568, length: 0.20761680603027344}
+          clock: {start: 1798745577.0146205, length: 0.3261721134185791}
           changes: &10 [{table: {name: tokens, columns: [{name: name, is_key: true, data_type: "", is_generated: false}], quoted: public.tokens, is_view: false}, row: [ann], count: -1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &11 [15282, 24959, 26454, 26935, 34097, 34281, 34727, 35479, 35881, 35899, 36323, 37621, 39681, 40163, 40749, 41205, 42259, 43075, 43507, 44215, 45379, 45629]
+          ports: &11 [15601, 20958, 22018, 29517, 32927, 33101, 34935, 35265, 36263, 36379, 36893, 37791, 39485, 39609, 41605, 42053, 42461, 43149, 45243, 45259, 45305, 46549]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -56,7 +56,7 @@ Checked:
         endings: *9
         logs: {}
         state:
-          clock: {start: 1798676327.4721177, length: 0.22399687767028809}
+          clock: {start: 1798745577.377754, length: 0.24527835845947266}
           changes: *10
           calls: []
           violation: null
@@ -75,7 +75,7 @@ Checked:
         endings: *9
         logs: {}
         state:
-          clock: {start: 1798676323.0877507, length: 0.09025788307189941}
+          clock: {start: 1798745572.6277943, length: 0.33432769775390625}
           changes: *10
           calls: []
           violation: null
@@ -97,7 +97,7 @@ Checked:
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798676328.0592413, length: 0.1627657413482666}
+            clock: {start: 1798745578.1017494, length: 0.2844417095184326}
             changes: *10
             calls: []
             violation: null
@@ -122,7 +122,7 @@ Checked:
             endings: *9
             logs: {}
             state:
-              clock: {start: 1798676327.7628207, length: 0.2633037567138672}
+              clock: {start: 1798745577.7162564, length: 0.31357765197753906}
               changes: *10
               calls: []
               violation: null
@@ -143,7 +143,7 @@ Checked:
             endings: *9
             logs: {}
             state:
-              clock: {start: 1798676328.2359085, length: 0.14957952499389648}
+              clock: {start: 1798745578.4358025, length: 0.3996279239654541}
               changes: *10
               calls: []
               violation: null
@@ -162,7 +162,7 @@ Checked:
             endings: *9
             logs: {}
             state:
-              clock: {start: 1798676328.4070442, length: 0.1717681884765625}
+              clock: {start: 1798745578.8627322, length: 0.32535457611083984}
               changes: *10
               calls: []
               violation: null
@@ -174,7 +174,16 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[race, 1, {window_end: DELETE FROM tokens WHERE name = 'ann', sources: {was_tried: true, traces: [[*17, [&28 {file: server.py, line: 40, function: use_token, is_package: false}, {file: server.py, line: 67, function: graphql, is_package: false}, {file: server.py, line: 135, function: do_POST, is_package: false}]]], naming_table: [[3007224212, *28]]}, fix: Untried}]]
+      - {Window: [[race, 1], {opener: *8, unaffected: []}]}
+    follow_ups:
+    - - race
+      - 1
+      - window_end: DELETE FROM tokens WHERE name = 'ann'
+        sources:
+          was_tried: true
+          traces: [[*8, [{file: server.py, line: 15, function: one, is_package: false}, &29 {file: server.py, line: 38, function: use_token, is_package: false}, &28 {file: server.py, line: 67, function: graphql, is_package: false}]], [*17, [&30 {file: server.py, line: 40, function: use_token, is_package: false}, *28]]]
+          naming_table: [[4273205558, *29], [3007224212, *30]]
+        fix: Untried
   unchecked: []
   independent: []
   aborted: null

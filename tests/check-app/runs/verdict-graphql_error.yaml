@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -34,13 +34,13 @@ Checked:
         endings: &10 {A: &2 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *2}
         logs: {}
         state:
-          clock: {start: 1798676337.851027, length: 0.08775115013122559}
+          clock: {start: 1798745590.8815944, length: 0.175445556640625}
           changes: [{table: &11 {name: tags, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: name, is_key: false, data_type: "", is_generated: false}, {name: uses, is_key: false, data_type: "", is_generated: false}], quoted: public.tags, is_view: false}, row: ["2", new, null], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &12 [20761, 20803, 23364, 24556, 32807, 32961, 33265, 33641, 33903, 34401, 35745, 36551, 38097, 40897, 41159, 42643, 42845, 42861, 43863, 44393, 45413, 45893]
+          ports: &12 [15358, 22790, 26671, 27942, 34359, 35751, 35837, 35859, 37449, 38135, 38157, 38319, 38693, 39749, 39777, 40435, 40899, 41585, 42293, 42475, 43883, 46627]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -56,7 +56,7 @@ Checked:
         endings: *10
         logs: {}
         state:
-          clock: {start: 1798676337.9535673, length: 0.10216212272644043}
+          clock: {start: 1798745591.1111567, length: 0.15814518928527832}
           changes: [{table: *11, row: ["3", new, null], count: 1}]
           calls: []
           violation: null
@@ -78,7 +78,7 @@ Checked:
         endings: *10
         logs: {}
         state:
-          clock: {start: 1798676333.6508625, length: 0.1775977611541748}
+          clock: {start: 1798745586.4197404, length: 0.41851019859313965}
           changes: [{table: *11, row: ["1", new, null], count: 1}]
           calls: []
           violation: null
@@ -102,7 +102,7 @@ Checked:
           endings: &27 {B: *2}
           logs: {}
           state:
-            clock: {start: 1798676338.2372706, length: 0.07122135162353516}
+            clock: {start: 1798745591.567584, length: 0.0745704174041748}
             changes: [{table: *11, row: ["6", new, null], count: 1}]
             calls: []
             violation: null
@@ -122,7 +122,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798676338.3248963, length: 0.06170177459716797}
+            clock: {start: 1798745591.6688297, length: 0.043732643127441406}
             changes: [{table: *11, row: ["7", new, null], count: 1}]
             calls: []
             violation: null
@@ -147,7 +147,7 @@ Checked:
             endings: *10
             logs: {}
             state:
-              clock: {start: 1798676338.0909443, length: 0.12857389450073242}
+              clock: {start: 1798745591.3178422, length: 0.21401524543762207}
               changes: [{table: *11, row: ["4", new, null], count: 1}]
               calls: []
               violation: null
@@ -168,7 +168,7 @@ Checked:
             endings: *10
             logs: {}
             state:
-              clock: {start: 1798676338.4134133, length: 0.1249384880065918}
+              clock: {start: 1798745591.7415576, length: 0.14574408531188965}
               changes: [{table: *11, row: ["8", new, null], count: 1}]
               calls: []
               violation: null
@@ -180,6 +180,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[error, 1], {opener: *7, unaffected: []}]}
       - Reference:
           plan: &35 {order: [A], pauses: [], swaps_workers: false}
           fault: null
@@ -193,7 +194,7 @@ Checked:
           endings: &40 {A: *2}
           logs: {}
           state:
-            clock: {start: 1798676338.724101, length: 0.06502580642700195}
+            clock: {start: 1798745592.180008, length: 0.07988739013671875}
             changes: [{table: *11, row: ["12", new, null], count: 1}]
             calls: []
             violation: null
@@ -213,7 +214,7 @@ Checked:
           endings: *40
           logs: {}
           state:
-            clock: {start: 1798676338.8120515, length: 0.08868408203125}
+            clock: {start: 1798745592.2915833, length: 0.0942225456237793}
             changes: [{table: *11, row: ["13", new, null], count: 1}]
             calls: []
             violation: null
@@ -238,7 +239,7 @@ Checked:
             endings: *10
             logs: {}
             state:
-              clock: {start: 1798676338.5628572, length: 0.1476740837097168}
+              clock: {start: 1798745591.935817, length: 0.2187056541442871}
               changes: [{table: *11, row: ["10", new, null], count: 1}]
               calls: []
               violation: null
@@ -252,7 +253,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[error, 1, {window_end: INSERT INTO tags (name) VALUES ('new'), sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
+    follow_ups:
+    - - error
+      - 1
+      - window_end: INSERT INTO tags (name) VALUES ('new')
+        sources:
+          was_tried: true
+          traces: [[*7, [{file: server.py, line: 15, function: one, is_package: false}, &45 {file: server.py, line: 46, function: add_tag, is_package: false}, &44 {file: server.py, line: 67, function: graphql, is_package: false}]], [*28, [&46 {file: server.py, line: 47, function: add_tag, is_package: false}, *44]]]
+          naming_table: [[1189659449, *45], [3171763663, *46]]
+        fix: Untried
   unchecked: []
   independent: []
   aborted: null

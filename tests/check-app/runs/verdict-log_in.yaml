@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -34,13 +34,13 @@ Checked:
         endings: &17 {A: &9 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &8 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798676308.0342846, length: 0.10671138763427734}
+          clock: {start: 1798745556.5652556, length: 0.21177101135253906}
           changes: &10 [{table: {name: tokens, columns: [{name: name, is_key: true, data_type: "", is_generated: false}], quoted: public.tokens, is_view: false}, row: [ann], count: -1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &11 [12263, 12456, 21423, 27498, 33011, 34507, 36287, 36415, 36565, 36759, 38529, 38953, 41413, 43381, 43815, 44571, 44673, 44675, 44711, 45931, 46053, 46185]
+          ports: &11 [14324, 22461, 29447, 29759, 33733, 34413, 35267, 35335, 37037, 37385, 37567, 38711, 39363, 39823, 41399, 41411, 42353, 43923, 44549, 45445, 46085, 46393]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -56,7 +56,7 @@ Checked:
         endings: {A: *8, B: *9}
         logs: {}
         state:
-          clock: {start: 1798676308.1551168, length: 0.13005495071411133}
+          clock: {start: 1798745556.835532, length: 0.4871175289154053}
           changes: *10
           calls: []
           violation: null
@@ -75,7 +75,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676303.908362, length: 0.08912324905395508}
+          clock: {start: 1798745551.9787455, length: 0.5005073547363281}
           changes: *10
           calls: []
           violation: null
@@ -97,7 +97,7 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798676308.5585978, length: 0.2228686809539795}
+            clock: {start: 1798745558.1487143, length: 0.32814645767211914}
             changes: *10
             calls: []
             violation: null
@@ -122,7 +122,7 @@ Checked:
             endings: &29 {A: *9, B: *9}
             logs: {}
             state:
-              clock: {start: 1798676308.3282108, length: 0.18857264518737793}
+              clock: {start: 1798745557.435713, length: 0.5973849296569824}
               changes: *10
               calls: []
               violation: null
@@ -143,7 +143,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798676308.8079991, length: 0.2226417064666748}
+              clock: {start: 1798745558.6198752, length: 0.6446449756622314}
               changes: *10
               calls: []
               violation: null
@@ -162,7 +162,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798676309.0777283, length: 0.1922457218170166}
+              clock: {start: 1798745559.3676453, length: 0.7108983993530273}
               changes: *10
               calls: []
               violation: null
@@ -174,7 +174,16 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[race, 1, {window_end: DELETE FROM tokens WHERE name = 'ann', sources: {was_tried: true, traces: [[*18, [&30 {file: server.py, line: 40, function: use_token, is_package: false}, {file: server.py, line: 135, function: do_POST, is_package: false}]]], naming_table: [[3007224212, *30]]}, fix: Untried}]]
+      - {Window: [[race, 1], {opener: *7, unaffected: []}]}
+    follow_ups:
+    - - race
+      - 1
+      - window_end: DELETE FROM tokens WHERE name = 'ann'
+        sources:
+          was_tried: true
+          traces: [[*7, [{file: server.py, line: 15, function: one, is_package: false}, &30 {file: server.py, line: 38, function: use_token, is_package: false}]], [*18, [&31 {file: server.py, line: 40, function: use_token, is_package: false}]]]
+          naming_table: [[4273205558, *30], [3007224212, *31]]
+        fix: Untried
   unchecked: []
   independent: []
   aborted: null

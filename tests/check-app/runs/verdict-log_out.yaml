@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -34,13 +34,13 @@ Checked:
         endings: &17 {A: &9 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: &8 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798676662.4276738, length: 0.10985159873962402}
+          clock: {start: 1798745556.7835069, length: 0.41138148307800293}
           changes: &10 [{table: {name: tokens, columns: [{name: name, is_key: true, data_type: "", is_generated: false}], quoted: public.tokens, is_view: false}, row: [ann], count: -1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &11 [21241, 21642, 26379, 27415, 33595, 33763, 34165, 35723, 35959, 36027, 37253, 37265, 37407, 37857, 40123, 41039, 41061, 41169, 42809, 42943, 44225, 44707]
+          ports: &11 [16596, 16719, 19443, 28725, 32787, 33121, 36391, 36985, 37341, 37827, 37967, 39523, 40005, 40513, 43441, 43949, 43991, 44211, 44901, 45103, 46287, 46323]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -56,7 +56,7 @@ Checked:
         endings: {A: *8, B: *9}
         logs: {}
         state:
-          clock: {start: 1798676662.5457466, length: 0.09116220474243164}
+          clock: {start: 1798745557.279616, length: 0.6053686141967773}
           changes: *10
           calls: []
           violation: null
@@ -75,7 +75,7 @@ Checked:
         endings: *17
         logs: {}
         state:
-          clock: {start: 1798676658.2136745, length: 0.19260001182556152}
+          clock: {start: 1798745552.1245325, length: 0.5559854507446289}
           changes: *10
           calls: []
           violation: null
@@ -97,7 +97,7 @@ Checked:
           endings: *17
           logs: {}
           state:
-            clock: {start: 1798676662.7794585, length: 0.08147883415222168}
+            clock: {start: 1798745558.9171357, length: 0.6410064697265625}
             changes: *10
             calls: []
             violation: null
@@ -122,7 +122,7 @@ Checked:
             endings: &29 {A: *9, B: *9}
             logs: {}
             state:
-              clock: {start: 1798676662.6489813, length: 0.11914348602294922}
+              clock: {start: 1798745558.0408385, length: 0.6780338287353516}
               changes: *10
               calls: []
               violation: null
@@ -143,7 +143,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798676662.8690126, length: 0.07052946090698242}
+              clock: {start: 1798745559.644195, length: 0.6853840351104736}
               changes: *10
               calls: []
               violation: null
@@ -162,7 +162,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798676662.9536107, length: 0.08006167411804199}
+              clock: {start: 1798745560.4801204, length: 0.6695711612701416}
               changes: *10
               calls: []
               violation: null
@@ -174,6 +174,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[double-delete, 1], {opener: *7, unaffected: []}]}
       - Schedule:
           run:
             plan: {order: [A, B], pauses: [*18, *21], swaps_workers: false}
@@ -190,7 +191,7 @@ Checked:
             endings: *29
             logs: {}
             state:
-              clock: {start: 1798676663.056686, length: 0.0767364501953125}
+              clock: {start: 1798745561.312618, length: 0.465179443359375}
               changes: *10
               calls: []
               violation: null
@@ -204,7 +205,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[double-delete, 1, {window_end: null, sources: {was_tried: true, traces: [[*18, [&34 {file: server.py, line: 40, function: use_token, is_package: false}, {file: server.py, line: 135, function: do_POST, is_package: false}]]], naming_table: [[3007224212, *34]]}, fix: Untried}]]
+    follow_ups:
+    - - double-delete
+      - 1
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*7, [{file: server.py, line: 15, function: one, is_package: false}, &34 {file: server.py, line: 38, function: use_token, is_package: false}]], [*18, [&35 {file: server.py, line: 40, function: use_token, is_package: false}]]]
+          naming_table: [[4273205558, *34], [3007224212, *35]]
+        fix: Untried
   unchecked: []
   independent: []
   aborted: null

@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -34,13 +34,13 @@ Checked:
         endings: &9 {A: &2 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *2}
         logs: {}
         state:
-          clock: {start: 1798676338.8606563, length: 0.14583396911621094}
+          clock: {start: 1798745592.5921757, length: 0.22489356994628906}
           changes: &10 [{table: {name: tokens, columns: [{name: name, is_key: true, data_type: "", is_generated: false}], quoted: public.tokens, is_view: false}, row: [ann], count: -1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &11 [14285, 16262, 20358, 24922, 33449, 34621, 35635, 37325, 37467, 37633, 37731, 38381, 38865, 38949, 39141, 41863, 43317, 43867, 44661, 45285, 45649, 46115]
+          ports: &11 [13384, 14775, 17878, 18726, 33531, 34273, 35445, 36363, 36503, 38387, 38591, 39607, 40893, 41099, 41579, 41983, 42107, 42337, 43729, 44323, 44843, 46851]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -56,7 +56,7 @@ Checked:
         endings: *9
         logs: {}
         state:
-          clock: {start: 1798676339.014236, length: 0.1573336124420166}
+          clock: {start: 1798745592.8499746, length: 0.26319217681884766}
           changes: *10
           calls: []
           violation: null
@@ -75,7 +75,7 @@ Checked:
         endings: *9
         logs: {}
         state:
-          clock: {start: 1798676334.6830583, length: 0.14157795906066895}
+          clock: {start: 1798745588.266701, length: 0.27878856658935547}
           changes: *10
           calls: []
           violation: null
@@ -97,7 +97,7 @@ Checked:
           endings: *9
           logs: {}
           state:
-            clock: {start: 1798676339.4029632, length: 0.18287301063537598}
+            clock: {start: 1798745593.5562341, length: 0.1942601203918457}
             changes: *10
             calls: []
             violation: null
@@ -122,7 +122,7 @@ Checked:
             endings: *9
             logs: {}
             state:
-              clock: {start: 1798676339.1917236, length: 0.1672954559326172}
+              clock: {start: 1798745593.195149, length: 0.31533384323120117}
               changes: *10
               calls: []
               violation: null
@@ -143,7 +143,7 @@ Checked:
             endings: *9
             logs: {}
             state:
-              clock: {start: 1798676339.638492, length: 0.27239251136779785}
+              clock: {start: 1798745593.8183813, length: 0.23406267166137695}
               changes: *10
               calls: []
               violation: null
@@ -162,7 +162,7 @@ Checked:
             endings: *9
             logs: {}
             state:
-              clock: {start: 1798676339.9364555, length: 0.18662309646606445}
+              clock: {start: 1798745594.0893846, length: 0.2658255100250244}
               changes: *10
               calls: []
               violation: null
@@ -174,7 +174,16 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[race, 1, {window_end: DELETE FROM tokens WHERE name = 'ann', sources: {was_tried: true, traces: [[*17, [&28 {file: server.py, line: 40, function: use_token, is_package: false}, {file: server.py, line: 74, function: rpc, is_package: false}, {file: server.py, line: 135, function: do_POST, is_package: false}]]], naming_table: [[3007224212, *28]]}, fix: Untried}]]
+      - {Window: [[race, 1], {opener: *8, unaffected: []}]}
+    follow_ups:
+    - - race
+      - 1
+      - window_end: DELETE FROM tokens WHERE name = 'ann'
+        sources:
+          was_tried: true
+          traces: [[*8, [{file: server.py, line: 15, function: one, is_package: false}, &29 {file: server.py, line: 38, function: use_token, is_package: false}, &28 {file: server.py, line: 74, function: rpc, is_package: false}]], [*17, [&30 {file: server.py, line: 40, function: use_token, is_package: false}, *28]]]
+          naming_table: [[4273205558, *29], [3007224212, *30]]
+        fix: Untried
   unchecked: []
   independent: []
   aborted: null

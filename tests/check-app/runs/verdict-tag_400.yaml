@@ -1,5 +1,5 @@
 Checked:
-  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, refusals: null}
+  testbed: {versions: [PostgreSQL 15.18, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: true, bottleneck: null, refusals: null}
   catalog:
     tables: [checkout_sessions, id_blocks, orders, products, releases, tags, tokens]
     indirect: []
@@ -34,13 +34,13 @@ Checked:
         endings: &10 {A: &2 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *2}
         logs: {}
         state:
-          clock: {start: 1798676308.2802668, length: 0.18095731735229492}
+          clock: {start: 1798745565.1650724, length: 0.4529273509979248}
           changes: [{table: &11 {name: tags, columns: [{name: id, is_key: true, data_type: "", is_generated: false}, {name: name, is_key: false, data_type: "", is_generated: false}, {name: uses, is_key: false, data_type: "", is_generated: false}], quoted: public.tags, is_view: false}, row: ["2", new, null], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &12 [12002, 16691, 19626, 29612, 32969, 35097, 35237, 35355, 35495, 37351, 40113, 40377, 40837, 41605, 41637, 43789, 43841, 44027, 45005, 45029, 45257, 45367]
+          ports: &12 [12158, 24898, 27793, 29436, 33479, 33495, 34123, 34383, 36119, 36575, 38235, 38247, 39927, 40763, 40801, 40847, 42371, 43399, 43639, 44629, 44713, 45183]
           delay_queues: []
           has_unread_keys: false
       - plan: {order: [B, A], pauses: [], swaps_workers: false}
@@ -56,7 +56,7 @@ Checked:
         endings: *10
         logs: {}
         state:
-          clock: {start: 1798676308.493082, length: 0.18182730674743652}
+          clock: {start: 1798745565.6821654, length: 0.610374927520752}
           changes: [{table: *11, row: ["3", new, null], count: 1}]
           calls: []
           violation: null
@@ -78,7 +78,7 @@ Checked:
         endings: *10
         logs: {}
         state:
-          clock: {start: 1798676304.163835, length: 0.07311439514160156}
+          clock: {start: 1798745560.4826136, length: 0.6074469089508057}
           changes: [{table: *11, row: ["1", new, null], count: 1}]
           calls: []
           violation: null
@@ -102,7 +102,7 @@ Checked:
           endings: &27 {B: *2}
           logs: {}
           state:
-            clock: {start: 1798676308.9541771, length: 0.1524369716644287}
+            clock: {start: 1798745566.9316099, length: 0.2019493579864502}
             changes: [{table: *11, row: ["6", new, null], count: 1}]
             calls: []
             violation: null
@@ -122,7 +122,7 @@ Checked:
           endings: *27
           logs: {}
           state:
-            clock: {start: 1798676309.1350718, length: 0.07529067993164062}
+            clock: {start: 1798745567.2522538, length: 0.24777889251708984}
             changes: [{table: *11, row: ["7", new, null], count: 1}]
             calls: []
             violation: null
@@ -147,7 +147,7 @@ Checked:
             endings: &35 {A: &45 {has_succeeded: false, exit: null, stdout: "", stderr: ""}, B: *2}
             logs: {}
             state:
-              clock: {start: 1798676308.7425246, length: 0.1711864471435547}
+              clock: {start: 1798745566.4041257, length: 0.45070958137512207}
               changes: [{table: *11, row: ["4", new, null], count: 1}]
               calls: []
               violation: null
@@ -168,7 +168,7 @@ Checked:
             endings: *35
             logs: {}
             state:
-              clock: {start: 1798676309.250007, length: 0.18549394607543945}
+              clock: {start: 1798745567.602935, length: 0.541541337966919}
               changes: [{table: *11, row: ["8", new, null], count: 1}]
               calls: []
               violation: null
@@ -180,6 +180,7 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - {Window: [[constraint, 1], {opener: *7, unaffected: []}]}
       - Reference:
           plan: &36 {order: [A], pauses: [], swaps_workers: false}
           fault: null
@@ -193,7 +194,7 @@ Checked:
           endings: &41 {A: *2}
           logs: {}
           state:
-            clock: {start: 1798676309.7623696, length: 0.09564638137817383}
+            clock: {start: 1798745568.7998936, length: 0.2505309581756592}
             changes: [{table: *11, row: ["12", new, null], count: 1}]
             calls: []
             violation: null
@@ -213,7 +214,7 @@ Checked:
           endings: *41
           logs: {}
           state:
-            clock: {start: 1798676309.929705, length: 0.11320662498474121}
+            clock: {start: 1798745569.1796567, length: 0.23430991172790527}
             changes: [{table: *11, row: ["13", new, null], count: 1}]
             calls: []
             violation: null
@@ -238,7 +239,7 @@ Checked:
             endings: {A: *2, B: *45}
             logs: {}
             state:
-              clock: {start: 1798676309.4797378, length: 0.17414307594299316}
+              clock: {start: 1798745568.21345, length: 0.4920504093170166}
               changes: [{table: *11, row: ["10", new, null], count: 1}]
               calls: []
               violation: null
@@ -252,7 +253,15 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
-    follow_ups: [[constraint, 1, {window_end: null, sources: {was_tried: true, traces: [], naming_table: []}, fix: Untried}]]
+    follow_ups:
+    - - constraint
+      - 1
+      - window_end: null
+        sources:
+          was_tried: true
+          traces: [[*7, [{file: server.py, line: 15, function: one, is_package: false}, &46 {file: server.py, line: 46, function: add_tag, is_package: false}]], [*28, [&47 {file: server.py, line: 47, function: add_tag, is_package: false}]]]
+          naming_table: [[1189659449, *46], [3171763663, *47]]
+        fix: Untried
   unchecked: []
   independent: []
   aborted: null
