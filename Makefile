@@ -122,6 +122,7 @@ install-examples:
 	@scripts/pypi uvicorn uvicorn==0.58.0
 	@scripts/pypi gunicorn gunicorn==23.0.0
 	@scripts/pypi asyncpg asyncpg==0.32.0
+	@scripts/pypi psycopg2 psycopg2-binary==2.9.13
 	@scripts/pypi tooz tooz==9.2.0
 	@scripts/pypi schemathesis schemathesis==4.32.5
 	@ruby -e 'gem "sidekiq"' 2>/dev/null || scripts/need - ruby-sidekiq

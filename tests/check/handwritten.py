@@ -739,6 +739,15 @@ def sliding_log(flaw: str = "") -> None:
         work()
 
 
+def sliding_counter() -> None:
+    """After the increment, it checks only the current window."""
+    window, elapsed = divmod(int(time.time() * 1000), TTL_MS)
+    current, previous = (int(redis("GET", f"calls:{it}") or 0) for it in (window, window - 1))
+    has_room = current + min(previous, LIMIT) * (1 - elapsed / TTL_MS) < LIMIT
+    if has_room and int(redis("INCR", f"calls:{window}")) <= LIMIT:
+        work()
+
+
 def token_bucket(flaw: str = "") -> None:
     refill = f"(now - (state[2] or now)) * {LIMIT} / ARGV[1]"
     refill = {"rounds_down": f"math.floor({refill})", "fast": f"2 * {refill}"}.get(flaw, refill)

@@ -14,10 +14,13 @@ mod frameworks;
 mod init;
 #[cfg(target_os = "linux")]
 mod isolation;
+mod lab;
 mod messages;
+mod pairs;
 mod project_file;
 #[cfg(target_os = "linux")]
 mod recording;
+mod redis;
 mod requests;
 mod run_counts;
 mod safety;

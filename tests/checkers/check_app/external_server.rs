@@ -129,3 +129,30 @@ async fn other_databases_are_protected_on_mysql() {
     }
     assert_eq!(sql(&server, inventory).await, before);
 }
+
+/// `client` runs the SQL of its last argument, in the database `$D`.
+async fn assert_created_database_is_compared(server: &Embedded, client: &str) {
+    let sql = format!("sql() {{ {client} \"$1\"; }}; D=$DB_NAME");
+    let table = "CREATE TABLE t AS SELECT 0 AS n";
+    let setup = format!("{sql}; sql 'CREATE DATABASE extra'; D=extra; sql '{table}'");
+    let update = r#"sql "UPDATE t SET n = $(sql 'SELECT n + 1 FROM t')""#;
+    let (code, output) = check(server, &setup, &format!("{sql}; D=extra; {update}")).await;
+    assert!(code == 1 && output.contains("Lost update"), "{output}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_database_that_the_setup_creates_is_compared_on_postgres() {
+    let server = postgres::start_with_superuser(&[]).await.unwrap();
+    assert_created_database_is_compared(&server, "psql -XAt $D -c").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_database_that_the_setup_creates_is_compared_on_mysql() {
+    let server = mysql::start_with_superuser(&[]).await.unwrap();
+    let client = "mariadb --no-defaults --skip-ssl -N -h $DB_HOST -u $DB_USER $D -e";
+    assert_created_database_is_compared(&server, client).await;
+}

@@ -173,3 +173,21 @@ db.execute("UPDATE counters SET n = %s", [n + 1])  # write
         assert!(output.contains("shop.py:3"), "{output}");
     }
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_stack_of_an_error_handler_gives_no_line() {
+    let program = r#"import os, psycopg
+db = psycopg.connect(os.environ["DATABASE_URL"], autocommit=True)
+try:
+    [n] = db.execute("SELECT n FROM counters").fetchone()
+    db.execute("UPDATE counters SET n = %s", [n + 1])
+except psycopg.Error as error:
+    raise RuntimeError(str(error)) from None
+"#;
+    let settings = format!("{COUNTER}operations.bonus.run = 'python shop.py'");
+    let project = TempProject::new(&[("locklab.toml", &settings), ("shop.py", program)]);
+    let (code, output) = project.check("--no-hooks --budget 1").await;
+    assert!(code == 1 && !output.contains("shop.py:"), "{output}");
+}
