@@ -75,7 +75,17 @@ impl<'a> Transcript<'a> {
             }
             Event::Paused(_) | Event::Polled(_) | Event::Stalled(_) => false,
         };
-        run.events.iter().filter(is_shown).filter_map(|event| self.line(*event)).collect()
+        // A `BEGIN` conflicts with nothing. The whole schedule has it.
+        let without_begin = |line: Line| {
+            let step =
+                line.step.map(|index| &run.steps[index]).filter(|it| it.preamble == ["BEGIN"]);
+            match step.filter(|_| line.statement.is_some()) {
+                Some(step) => Line { statement: Some(step.statement.full_text.clone()), ..line },
+                None => line,
+            }
+        };
+        let lines = run.events.iter().filter(is_shown).filter_map(|event| self.line(*event));
+        lines.map(without_begin).collect()
     }
 
     fn line(&self, event: Event) -> Option<Line> {
