@@ -10,7 +10,7 @@ use crate::{
             comparison::record::{self, Effect, Record},
             gap::{self, Gap, Gaps},
             outcome::Run,
-            refusal, success,
+            refusal, writes,
         },
         model::{
             behavior::ReplyDistance,
@@ -126,7 +126,7 @@ pub(crate) fn unobserved_write<'b>(baseline: &'b Baseline<'_>) -> Option<&'b Sta
         let updates_unknown_table =
             statement.target.is_none() && !statement.clauses.assignments.is_empty();
         (adds_row || updates_unknown_table)
-            && success::is_lasting_work(run, step, &baseline.observer.ignored)
+            && writes::is_lasting_work(run, step, &baseline.observer.ignored)
     };
     let write = run.steps.iter().find(is_missing)?;
     (!baseline.has_effects() && !run.steps.iter().any(may_undo)).then_some(&write.statement)

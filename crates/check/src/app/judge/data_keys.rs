@@ -1,4 +1,4 @@
-//! Which Redis keys hold data, as opposed to a cache, a counter of attempts or a queue's bookkeeping.
+//! Which Redis keys hold data, as opposed to a cache or a counter of attempts.
 
 use std::collections::BTreeSet;
 
@@ -12,13 +12,11 @@ use crate::{
                 record_diff::{DiffKind, RecordDiff},
             },
             outcome::Run,
-            tolerances::Comparison,
         },
         model::{
-            history::History,
             ids::Role,
             plan::Experiment,
-            redis_key::{self, KeyChange},
+            redis_key,
             statement::{parsed::Statement, reply::Reply},
             step::Step,
             tokens,
@@ -26,33 +24,6 @@ use crate::{
     },
     engine::redis_command::KeyId,
 };
-
-/// The changed keys that are compared as rows are, if Redis is the only store.
-pub(super) fn changes<'a>(
-    run: &'a History,
-    read_keys: &BTreeSet<Vec<u8>>,
-) -> impl Iterator<Item = &'a KeyChange> {
-    let queue_keys = &run.state.queue_keys;
-    // A library keeps its keys under one prefix, as in `rq:job:…`. The application may share it.
-    let is_bookkeeping = |key: &Vec<u8>| {
-        let shares_prefix = queue_keys.iter().any(|other| prefix(other) == prefix(key));
-        queue_keys.contains(key) || shares_prefix && !read_keys.contains(key)
-    };
-    run.state.key_changes.iter().flatten().filter(move |change| !is_bookkeeping(&change.key.1))
-}
-
-fn prefix(key: &[u8]) -> Option<&[u8]> {
-    key.split(|byte| !byte.is_ascii_alphabetic()).find(|word| !word.is_empty())
-}
-
-/// The keys that every one of these runs reads, outside of a worker's polls.
-pub(super) fn read_keys(serial: &[Run]) -> BTreeSet<Vec<u8>> {
-    let keys = |run: &Run| {
-        let reads = run.steps.iter().filter(|step| step.is_read() && !step.is_poll);
-        BTreeSet::from_iter(reads.flat_map(|step| step.statement.keys.clone()))
-    };
-    serial.iter().map(keys).reduce(|shared, next| &shared & &next).unwrap_or_default()
-}
 
 /// Beside an SQL database, a key is data if it has no TTL, and is computed from its own old value.
 ///
@@ -103,9 +74,13 @@ fn is_copied_from_rows(run: &Run, key: &KeyId) -> bool {
 }
 
 /// Why correct code may have this difference in a key, if it may.
-pub(super) fn doubt(comparison: &Comparison<'_>, diff: &RecordDiff) -> Option<&'static str> {
-    let Comparison { run, baseline, experiment, .. } = comparison;
-    let key = diff.redis_key().filter(|_| *experiment == Experiment::Interleave)?.as_bytes();
+pub(super) fn doubt(
+    run: &Run,
+    experiment: Experiment,
+    baseline: &Baseline<'_>,
+    diff: &RecordDiff,
+) -> Option<&'static str> {
+    let key = diff.redis_key().filter(|_| experiment == Experiment::Interleave)?.as_bytes();
     let is_read = run
         .steps
         .iter()

@@ -22,8 +22,8 @@ use crate::{
             harm::Harm,
             outcome::{Outcome, Run, UnhandledError},
             references::{Reference, References},
-            success,
             tolerances::{Comparison, Excuse, Reruns, TOLERANCES},
+            writes,
         },
         model::{
             exchange::Exchange, ids::Role, plan::Experiment, statement::sql_facts::Verb,
@@ -139,7 +139,12 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         Consequence::Gap(Gap::UncomparedValue, format!("{}, {remark}", gap::key_name(key)))
     };
     match difference {
-        Difference::Data(diff) => match data_keys::doubt(comparison, &diff) {
+        Difference::Data(diff) => match data_keys::doubt(
+            comparison.run,
+            comparison.experiment,
+            comparison.baseline,
+            &diff,
+        ) {
             Some(remark) => key_gap(&(0, diff.name.into_bytes()), remark),
             None => Consequence::Harm(data_verdict(comparison), Some(diff)),
         },
@@ -226,7 +231,7 @@ fn only_unkeyed_calls_differ(comparison: &Comparison<'_>) -> bool {
 fn has_done_some_work(Comparison { run, baseline, .. }: &Comparison<'_>) -> bool {
     let [own, undisturbed] = [run, baseline.alone(Role::A)].map(|run| {
         let is_work = |step: &&Step| {
-            !step.is_poll && success::is_lasting_work(run, step, &baseline.observer.ignored)
+            !step.is_poll && writes::is_lasting_work(run, step, &baseline.observer.ignored)
         };
         let statements = run.steps.iter().filter(is_work).map(|step| &step.statement);
         BTreeSet::from_iter(statements.map(|it| it.target.as_deref().or(it.call_name())))

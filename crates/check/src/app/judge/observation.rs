@@ -14,8 +14,9 @@ use crate::{
                 key_records,
                 record::{self, Record, Source},
             },
-            contention, data_keys,
+            contention,
             outcome::{Outcome, Run, UnhandledError},
+            queue_keys,
             refusal::{self, Refusals},
             stack_trace,
             success::{self, Success},
@@ -80,7 +81,7 @@ impl Observer {
             successes,
             refusals,
             worker_names: WorkerNames::default(),
-            read_keys: data_keys::read_keys(serial),
+            read_keys: queue_keys::read_keys(serial),
         }
     }
 
@@ -109,7 +110,7 @@ impl Observer {
     pub(crate) fn update(&self, run: &mut Run) {
         let ignored = &self.ignored;
         let FinalState { clock, changes, calls, violation, keys, expired_keys, .. } = &run.state;
-        let data = Vec::from_iter(data_keys::changes(run, &self.read_keys));
+        let data = Vec::from_iter(queue_keys::other_changes(run, &self.read_keys));
         let key_records = data.iter().copied().flat_map(key_records::of).collect();
         // Without a queue, every key is compared, and only a published message is not.
         let compares_all_keys = run.state.key_changes.is_some() && run.state.queue_keys.is_empty();

@@ -10,7 +10,7 @@
 use std::slice;
 
 use crate::app::{
-    judge::success,
+    judge::writes,
     model::{
         behavior::{self, Behavior, LastingWrite, ReplyDistance, ReplyWords, Writes},
         encoding,
@@ -105,8 +105,8 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
     let ids = run.new_ids();
     let reads = Vec::from_iter(run.steps_of(role).filter(|step| step.is_read()));
     let is_work = |step: &&Step| match step.statement.kind {
-        Kind::Redis => success::is_lasting(run, step, ignored) && !is_lock_or_cache(run, step),
-        _ => success::is_lasting_work(run, step, ignored),
+        Kind::Redis => writes::is_lasting(run, step, ignored) && !is_lock_or_cache(run, step),
+        _ => writes::is_lasting_work(run, step, ignored),
     };
 
     let mut writes = Writes::new();

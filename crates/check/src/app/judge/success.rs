@@ -9,18 +9,15 @@ use url::Url;
 
 use crate::{
     app::{
-        judge::{outcome::Run, refusal},
+        judge::{outcome::Run, refusal, writes},
         model::{
             exchange::Exchange,
             exit::Exit,
             history::History,
             ids::Role,
-            statement::{
-                parsed::PLAIN_SETS,
-                sql_facts::{Kind, Verb},
-            },
+            statement::{parsed::PLAIN_SETS, sql_facts::Kind},
             step::Step,
-            table, word_lists,
+            word_lists,
         },
         project::{
             ignored_data::Ignored,
@@ -242,17 +239,7 @@ pub(crate) fn has_worked(run: &Run, role: Role, operation: &Operation, ignored: 
 
 /// Whether an operation changed anything for good, even if only its session.
 pub(crate) fn has_written(run: &History, role: Role, ignored: &Ignored) -> bool {
-    run.steps_of(role).any(|step| is_lasting(run, step, ignored))
-}
-
-pub(super) fn is_lasting(run: &History, step: &Step, ignored: &Ignored) -> bool {
-    let statement = &step.statement;
-    let has_ignored_keys =
-        !statement.keys.is_empty() && statement.keys.iter().all(|key| ignored.has_key(key));
-    let is_ignored = has_ignored_keys
-        || statement.target.as_ref().is_some_and(|table| ignored.has_word(table))
-        || statement.call_name().is_some_and(|name| ignored.has(name));
-    step.has_effect() && !run.is_rolled_back(step) && !is_ignored
+    run.steps_of(role).any(|step| writes::is_lasting(run, step, ignored))
 }
 
 /// Whether an operation changed more than a refused request may. That is a guess.
@@ -281,28 +268,9 @@ pub(crate) fn has_effect(run: &History, role: Role, ignored: &Ignored) -> bool {
         if step.statement.kind == Kind::Redis {
             is_redis_work(step)
         } else {
-            is_lasting_work(run, step, ignored)
+            writes::is_lasting_work(run, step, ignored)
         }
     })
-}
-
-/// Whether a step made an outside call, or committed a change to rows that are compared.
-pub(super) fn is_lasting_work(run: &History, step: &Step, ignored: &Ignored) -> bool {
-    let statement = &step.statement;
-    let is_session = |name: &String| {
-        let tables = run.state.changes.iter().map(|change| &change.table);
-        let mut columns = tables
-            .filter(|table| table::word(&table.name) == *name)
-            .flat_map(|table| &table.columns)
-            .peekable();
-        // A table whose rows have not changed is not recorded, and has had no effect either.
-        word_lists::SESSIONS.has_word_of(name)
-            && (columns.peek().is_none()
-                || columns.any(|column| word_lists::SESSION_COLUMNS.has(&column.name)))
-    };
-    let saves_session =
-        statement.facts.verb != Verb::Delete && statement.target.as_ref().is_some_and(is_session);
-    statement.kind != Kind::Redis && !saves_session && is_lasting(run, step, ignored)
 }
 
 #[cfg(test)]
