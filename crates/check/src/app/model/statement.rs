@@ -6,6 +6,7 @@ pub(crate) mod footprint;
 pub(crate) mod parsed;
 pub(crate) mod reply;
 pub(crate) mod sql_facts;
-#[cfg(all(test, feature = "sql-parser-test"))]
+#[cfg(test)]
+#[cfg(feature = "sql-parser-test")]
 mod sql_parser_tests;
 pub(crate) mod sql_tokenizer;
