@@ -77,7 +77,7 @@ fn summary(statement: &Statement) -> String {
     let tables = statement
         .target
         .clone()
-        .unwrap_or_else(|| Vec::from_iter(statement.tables.clone()).join(", "));
+        .unwrap_or_else(|| Vec::from_iter(statement.table_like_names.clone()).join(", "));
     format!("{verb} {tables}").trim_end().to_owned()
 }
 

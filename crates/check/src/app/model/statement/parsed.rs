@@ -11,7 +11,8 @@ use crate::{
         footprint::Footprint,
         sql_facts::{
             Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
-            interior, keyword, main_table, may_define_dynamic_sql, releases_all_locks, target,
+            interior, keyword, main_table, may_define_dynamic_sql, releases_all_locks, tables,
+            target,
         },
         sql_tokenizer::{Clauses, Sql, Word, map_quoted},
     },
@@ -88,6 +89,8 @@ pub(crate) struct Statement {
     pub full_text: String,
     pub comment: Option<String>,
     pub tables: BTreeSet<String>,
+    /// The same with the columns that have the name of a table. Stored accepted entries list these.
+    pub table_like_names: BTreeSet<String>,
     /// The first table after `FROM`, to which any others are joined.
     pub main_table: Option<String>,
     /// The table that it changes.
@@ -209,7 +212,11 @@ impl Statement {
             compact_text,
             full_text: display(false),
             comment: parsed.iter().find_map(|it| it.comment).map(|it| shorten(it, 200)),
-            tables: names.filter(|name| catalog.tables.contains(*name)).cloned().collect(),
+            tables: parts.iter().flat_map(|words| tables(words, catalog)).cloned().collect(),
+            table_like_names: names
+                .filter(|name| catalog.tables.contains(*name))
+                .cloned()
+                .collect(),
             main_table: parts.iter().find_map(|words| main_table(words, catalog)).cloned(),
             target: parts.iter().find_map(|words| target(words, catalog)).cloned(),
             clauses: main.map(|(sql, it)| sql.clauses(&it.1)).unwrap_or_default(),
@@ -627,6 +634,26 @@ mod tests {
         ] {
             let facts = statement(text).facts;
             assert_eq!((facts.lock, facts.if_locked), (lock, if_locked), "{text}");
+        }
+    }
+
+    #[test]
+    fn a_column_with_the_name_of_a_table_is_no_table() {
+        let catalog =
+            Catalog { tables: ["likes", "posts"].map(str::to_owned).into(), ..Catalog::default() };
+        for (sql, count) in [
+            ("SELECT likes FROM posts WHERE likes > 1", 1),
+            ("UPDATE posts SET likes = 1", 1),
+            ("UPDATE posts SET n = 1 FROM likes", 2),
+            ("SELECT 1 FROM (SELECT 1 FROM posts WHERE id = 1) p, likes", 2),
+        ] {
+            let statement =
+                Statement::sql(&[(sql.to_owned(), Vec::new())], Dialect::Postgres, &catalog);
+            assert_eq!(
+                (statement.tables.len(), statement.table_like_names.len()),
+                (count, 2),
+                "{sql}"
+            );
         }
     }
 }

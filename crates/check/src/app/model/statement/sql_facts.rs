@@ -402,3 +402,21 @@ pub(super) fn classify(words: &[Word], catalog: &Catalog) -> Kind {
         _ => Kind::Write,
     }
 }
+
+/// The tables that a statement names. In a nested one, any word may be a table, because the end
+/// of a subquery is not known.
+pub(super) fn tables<'a>(words: &'a [Word], catalog: &Catalog) -> Vec<&'a String> {
+    let is_flat = ["select", "update", "delete"].contains(&keyword(words, 0))
+        && (1..words.len()).all(|index| keyword(words, index) != "select");
+    let mut is_column = false;
+    let mut tables = Vec::new();
+    for (index, Word { name, .. }) in words.iter().enumerate() {
+        match keyword(words, index) {
+            "select" | "set" | "where" => is_column = is_flat && !catalog.tables.contains(name),
+            "from" | "into" | "join" | "table" | "using" => is_column = false,
+            _ => {}
+        }
+        tables.extend((!is_column && catalog.tables.contains(name)).then_some(name));
+    }
+    tables
+}
