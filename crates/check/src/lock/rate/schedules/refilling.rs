@@ -11,6 +11,7 @@ use crate::engine::inconclusive::Fallible;
 
 /// After how many windows the interleaved calls start.
 const REFILL: f64 = 1.02;
+const TOO_LATE: &str = "the workers started too slowly to test a race just after a full window";
 
 impl Run<'_> {
     /// Fails if interleaved calls are admitted that are rejected one at a time, even a little later.
@@ -44,7 +45,14 @@ impl Run<'_> {
         let mut control =
             Run::start(self.calls.case.context, self.limiter, self.is_repeated).await?;
         let admitted = match control.fill_window().await? {
-            Some(filled) => Some(control.admitted_from(filled.end + delay, 0).await?),
+            Some(filled) => {
+                let admitted = control.admitted_from(filled.end + delay, 0).await?;
+                // By then, a sliding counter has room for most of the calls even one at a time.
+                if filled.start.elapsed() >= self.windows(1.5) {
+                    self.note_gap(TOO_LATE);
+                }
+                Some(admitted)
+            }
             None => None,
         };
         control.calls.case.recycle().await;
@@ -57,7 +65,7 @@ impl Run<'_> {
         let start = Instant::now();
         self.calls.burst(self.limit(), start).await?;
         if start.elapsed() >= self.windows(0.9) {
-            self.note_gap("the workers started too slowly to test a race just after a full window");
+            self.note_gap(TOO_LATE);
             return Ok(None);
         }
         Ok(Some(start..Instant::now()))
