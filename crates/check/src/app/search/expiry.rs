@@ -26,7 +26,7 @@ use locklab_report::counted;
 
 /// For this long, a refusal that was no sign of expiry is not checked again.
 const RECHECK_AFTER: Duration = Duration::from_secs(20);
-const REMEDY: &str =
+const HINT: &str =
     "Lengthen the lifetime of sessions and tokens for the check, and turn rate limits off";
 
 /// The first request of a pair that is known to have expired.
@@ -98,10 +98,10 @@ pub(super) async fn check(
         let minutes = recorded.recorded_at.map_or(0, |at| at.elapsed().as_secs()) / 60 + 1;
         let age = counted(minutes, "minute", "minutes");
         runner.testbed.context.notify(&format!(
-            "{request} stopped working within {age} of its recording: {difference}. {REMEDY}."
+            "{request} stopped working within {age} of its recording: {difference}. {HINT}."
         ));
     }
-    let reason = format!("some of its pairs did not run, because {difference}. {REMEDY}");
+    let reason = format!("some of its pairs did not run, because {difference}. {HINT}");
     let expiry = Expiry { request: request.clone(), reason };
     runner.expiries.expired.insert(request, expiry.clone());
     Ok(Some(expiry))
