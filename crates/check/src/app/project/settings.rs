@@ -146,10 +146,10 @@ impl Project {
         let db = named_db.or(server_db).unwrap_or(args.db);
         let setup = command(&args.setup, file.setup);
         if setup.is_none() && db.is_sql() {
-            let remedy = "the command that creates your tables and seed data";
+            let hint = "the command that creates your tables and seed data";
             return Err(match has_file {
-                true => format!("{NAME} has no `setup`. Add {remedy}, above the first table"),
-                false => format!("--db {db} needs --setup, {remedy}"),
+                true => format!("{NAME} has no `setup`. Add {hint}, above the first table"),
+                false => format!("--db {db} needs --setup, {hint}"),
             });
         }
         let invariants = [&file.invariants[..], &args.invariant].concat();
