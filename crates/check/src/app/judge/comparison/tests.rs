@@ -274,8 +274,11 @@ fn an_unknown_name_lists_the_known_ones() {
         [Table::with_key("products", &["id"]), Table::with_key("orders", &["id", "paid_at"])]
             .map(Arc::new);
     let check = |name: &str| Ignored::new(&[name.to_owned()], Default::default()).check(&tables);
-    for (name, known) in [("order", "products, orders"), ("orders.paid", "id, paid_at")] {
-        assert!(check(name).unwrap_err().reason.contains(&format!("are {known}")), "{name}");
+    for (name, known) in [
+        ("order", "products, orders. For a Redis key, pass 'order*'"),
+        ("orders.paid", "id, paid_at"),
+    ] {
+        assert!(check(name).unwrap_err().reason.ends_with(&format!("are {known}")), "{name}");
     }
     assert!(check("POST /v1/events").is_ok() && check("email.body").is_ok());
 }
