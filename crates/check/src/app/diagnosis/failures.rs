@@ -92,8 +92,8 @@ pub(super) fn partial_commit(run: FailedRun<'_>) -> Option<Explanation> {
     Some(Explanation::new(cause, advice).at(&[write, refusal]).beside(timeline.twin(refusal)))
 }
 
-/// The database rejects a write, and the operation still succeeds. Case: `coverage-
-/// swallowed_error`.
+/// The database rejects a write, and the operation still succeeds.
+/// Case: `coverage-swallowed_error`.
 pub(super) fn swallowed_error(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
     let write = timeline.all().find(|it| timeline[*it].tampering == Some(Tampering::Reject))?;
     let explanation = Explanation::new(
