@@ -95,7 +95,7 @@ fn choose_database(folder: &Folder, remarks: &mut Vec<String>) -> Dialect {
     database::detect(folder).unwrap_or_else(|unsupported| {
         remarks.push(match unsupported {
             Some(name) => format!("Your project names {name}, but a check needs PostgreSQL or MySQL. Add a driver for one."),
-            None => "Your configuration does not name one database. For MySQL, change `db`.".to_owned(),
+            None => "Could not tell which database you use, so `db` is postgres. For MySQL or MariaDB, change it to mysql.".to_owned(),
         });
         Dialect::Postgres
     })
