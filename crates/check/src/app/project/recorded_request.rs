@@ -7,12 +7,7 @@ use hyper::{HeaderMap, Method, Request, Uri, body::Bytes, header};
 use tokio::time::Instant;
 
 use crate::{
-    app::model::{
-        behavior::Behavior,
-        new_ids::{self, NewId},
-        table::Change,
-        word_lists,
-    },
+    app::model::{behavior::Behavior, new_ids::NewIds, table::Change, word_lists},
     engine::text::shorten,
 };
 
@@ -50,7 +45,7 @@ pub(crate) struct RecordedRequest {
     /// The tables that its statements name.
     pub tables: BTreeSet<String>,
     /// Present if it has enqueued a job.
-    pub new_ids: Option<Vec<NewId>>,
+    pub new_ids: Option<NewIds>,
     pub recorded_at: Option<Instant>,
 }
 
@@ -78,19 +73,19 @@ impl RecordedRequest {
 
     /// This request for the rows that `creator` has now made, in place of its recorded ones.
     pub(crate) fn with_new_ids(&self, creator: &Self, changes: &[Change]) -> Self {
-        let recorded = Vec::from_iter(
-            creator.new_ids.iter().flatten().filter(|id| self.tables.contains(&id.table)),
-        );
-        let present = new_ids::of(changes);
         let mut request = self.clone();
-        if let Ok(uri) = new_ids::replace(&self.uri.to_string(), &recorded, &present).parse() {
+        let Some(recorded) = &creator.new_ids else { return request };
+        let present = NewIds::of(changes);
+        let replace = |text: &str| recorded.replace(text, &self.tables, &present);
+
+        if let Ok(uri) = replace(&self.uri.to_string()).parse() {
             request.uri = uri;
         }
         // If the URL has the id, an equal number in the body is mostly something else.
         if let Some(body) =
             str::from_utf8(&self.body).ok().filter(|it| !it.is_empty() && request.uri == self.uri)
         {
-            request.body = new_ids::replace(body, &recorded, &present).into();
+            request.body = replace(body).into();
             request.headers.insert(header::CONTENT_LENGTH, request.body.len().into());
         }
         request

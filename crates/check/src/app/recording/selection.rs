@@ -11,7 +11,8 @@ use tokio::time::{Duration, Instant};
 use crate::app::{
     judge::{refusal, success},
     model::{
-        history::History, ids::Role, new_ids, statement::parsed::Label, step::Step, table::Change,
+        history::History, ids::Role, new_ids::NewIds, statement::parsed::Label, step::Step,
+        table::Change,
     },
     project::{
         ignored_data::Ignored,
@@ -95,7 +96,7 @@ impl Observed {
     /// A job, or a response that is still open, may write what the request's own steps do not show.
     pub(super) fn note_later_work(&mut self, has_job: bool, has_ended: bool) {
         self.has_job = has_job;
-        self.request.new_ids = has_job.then(|| new_ids::of(&self.run.state.changes));
+        self.request.new_ids = has_job.then(|| NewIds::of(&self.run.state.changes));
         self.row_use.has_hidden_use |= has_job;
         if (has_job || !has_ended) && !self.request.method.is_safe() {
             self.writes = true;
