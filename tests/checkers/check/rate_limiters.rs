@@ -45,12 +45,23 @@ planted! {
     exhaustive_a_slow_call_is_no_recovery: "slow_limiter_without_ttl", "recovery", "has no TTL";
     exhaustive_a_ttl_in_the_wrong_unit: "fixed_window long", "recovery", "EXPIRE takes seconds";
     exhaustive_a_check_before_the_count: "aligned_window checks_first", "race", "in one Lua script";
-    exhaustive_a_race_after_a_full_window: "sliding_counter", "race", "in one Lua script";
     exhaustive_an_expiry_between_commands: "set_then_incr", "race", "without its TTL";
     exhaustive_a_renewal_at_a_pttl_of_0: "reads_ttl pttl<=0", "expiry", "kept the old count";
     exhaustive_a_renewal_at_a_ttl_of_0: "reads_ttl ttl==0", "expiry", "kept the old count";
     exhaustive_a_renewal_after_a_transaction: "reads_ttl_in_transaction", "expiry", "the old count";
     exhaustive_no_limit_at_a_pttl_of_0: "reads_ttl pttl==0 admits", "expiry", "Count those calls";
+}
+
+/// The race shows only early in a window, so this one is long against the start of nine workers.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn exhaustive_a_race_after_a_full_window() {
+    let worker = handwritten("sliding_counter", 20_000);
+    let (code, report) = report(&["--rate=3/20s", "--only=race"], &worker).await;
+    let checks = report["parts"][0]["checks"].to_string();
+    assert!(code == 1 && checks.contains("just after a full window"), "{report:#}");
+    assert!(checks.contains("in one Lua script"), "{report:#}");
 }
 
 macro_rules! correct {
