@@ -56,5 +56,5 @@ async fn exhaustive_the_strategies_of_redis_pass() {
 async fn exhaustive_the_strategies_of_sql_pass() {
     let postgres = ["postgres-row", "postgres-advisory", "postgres-optimistic", "postgres-atomic"];
     let mysql = ["mysql-row", "mysql-lock", "mysql-optimistic", "mysql-atomic"];
-    join_all([postgres, mysql].as_flattened().iter().map(|it| assert_verdict(it, 1, "ok"))).await;
+    assert_verdicts(&[&postgres[..], &mysql, &["layered"]].concat(), "ok").await;
 }
