@@ -247,3 +247,22 @@ fn log_entry<'a>(
     let [Some(id), Some(relation), Some(count), Some(image)] = &row[..] else { return None };
     Some((id, tables.get(relation.parse::<usize>().ok()?)?, count.parse().ok()?, image))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_entry_needs_a_known_table_a_count_and_an_image() {
+        let tables = [Arc::new(Table::with_key("orders", &["id"]))];
+        let count = |relation, delta, image: Option<&str>| {
+            let row =
+                [Some("7"), Some(relation), Some(delta), image].map(|it| it.map(str::to_owned));
+            log_entry(&row.into(), &tables).map(|(_, _, count, _)| count)
+        };
+        assert_eq!(count("0", "-1", Some("(1)")), Some(-1));
+        assert_eq!(count("1", "-1", Some("(1)")), None);
+        assert_eq!(count("0", "x", Some("(1)")), None);
+        assert_eq!(count("0", "-1", None), None);
+    }
+}
