@@ -10,3 +10,5 @@ INSERT INTO products VALUES (1, 1, false), (2, 1, false);
 INSERT INTO orders VALUES ('3f0c2a9e-6d1b-4c57-9a10-5b7e8d2c4f61', 'paid');
 \getenv stub STUB_URL
 INSERT INTO webhooks VALUES (:'stub');
+CREATE TABLE documents (id serial PRIMARY KEY, number int, kind text);
+INSERT INTO documents VALUES (0, NULL, 'seal');

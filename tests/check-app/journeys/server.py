@@ -106,6 +106,24 @@ def plan(kind):
     return 200
 
 
+def number(kind):
+    """Both kinds share one series of numbers, which look like generated ids, but not one lock."""
+    with db.transaction():
+        one("SELECT pg_advisory_xact_lock(hashtext(%s))", kind)
+        last = one("SELECT coalesce(max(number), 20310000) FROM documents")
+        changed("INSERT INTO documents (number, kind) VALUES (%s, %s)", last + 1, kind)
+    return 200
+
+
+def seal():
+    """The stale read comes after more steps than the graph connects, and leaves a salted hash."""
+    for _ in range(760):
+        one("SELECT 1 FROM carts")
+    old = one("SELECT kind FROM documents WHERE id = 0")
+    changed("UPDATE documents SET kind = md5(%s) WHERE id = 0", old + uuid.uuid4().hex)
+    return 200
+
+
 def deliver(name):
     changed("UPDATE products SET stock = stock + 1 WHERE id = %s", {"a": 1, "b": 2}[name])
     return 200

@@ -28,7 +28,7 @@ Checked:
   requests:
   - method: POST
     uri: "/graphql"
-    headers: &2 [[host, !bytes "127.0.0.1:15302"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 48]], &9 [content-type, !bytes 'application/x-www-form-urlencoded']]
+    headers: &2 [[host, !bytes "127.0.0.1:19792"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 48]], &9 [content-type, !bytes 'application/x-www-form-urlencoded']]
     body: !bytes "{\"query\": \"mutation { like }\"}"
     is_partner: false
     has_job: false
@@ -58,7 +58,8 @@ Checked:
             is_view: false
           row: [likes, "0", "0"]
           count: -1
-        - table: *1
+        - &273
+          table: *1
           row: [likes, "1", "0"]
           count: 1
         calls: []
@@ -108,7 +109,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:15302"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 49]], *9]
+    headers: [[host, !bytes "127.0.0.1:19792"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 49]], *9]
     body: !bytes "{\"query\": \"mutation { touch }\"}"
     is_partner: false
     has_job: false
@@ -146,7 +147,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:15302"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 51]], *9]
+    headers: [[host, !bytes "127.0.0.1:19792"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 51]], *9]
     body: !bytes "{\"query\": \"mutation { invoice }\"}"
     is_partner: false
     has_job: false
@@ -178,7 +179,7 @@ Checked:
         has_unread_keys: false
   - method: POST
     uri: "/graphql"
-    headers: [[host, !bytes "127.0.0.1:15302"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], *9]
+    headers: [[host, !bytes "127.0.0.1:19792"], [user-agent, !bytes 'curl/7.88.1'], [accept, !bytes "*/*"], [content-length, [51, 52]], *9]
     body: !bytes "{\"query\": \"mutation { register }\"}"
     is_partner: false
     has_job: false
@@ -232,7 +233,7 @@ Checked:
         endings: &32 {A: &22 {has_succeeded: true, exit: null, stdout: "", stderr: ""}, B: *22}
         logs: {}
         state:
-          clock: {start: 1798745686.5037704, length: 0.32151103019714355}
+          clock: {start: 1798755446.1436086, length: 0.21113109588623047}
           changes: &33
           - *23
           - *24
@@ -240,7 +241,7 @@ Checked:
           violation: null
           keys: []
           expired_keys: []
-          ports: &34 [17642, 22164, 26562, 26985, 33075, 33553, 34929, 35689, 35753, 36147, 37281, 37309, 38379, 39097, 39805, 40095, 40745, 42129, 42733, 43509, 44123, 45273]
+          ports: &34 [13009, 14866, 15513, 25052, 32971, 33091, 33155, 34907, 37767, 38003, 39091, 39301, 39487, 40821, 41229, 41833, 41839, 41891, 45281, 45393, 45449, 46713]
           delay_queues: []
           has_unread_keys: false
       - plan: &35 {order: [B, A], pauses: [], swaps_workers: false}
@@ -263,7 +264,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745686.885866, length: 0.3011963367462158}
+          clock: {start: 1798755446.3781438, length: 0.24640226364135742}
           changes: *33
           calls: []
           violation: null
@@ -285,7 +286,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745687.6185107, length: 0.3483264446258545}
+            clock: {start: 1798755447.0165656, length: 0.29010820388793945}
             changes: *33
             calls: []
             violation: null
@@ -305,7 +306,27 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745688.023681, length: 0.39208555221557617}
+            clock: {start: 1798755447.3605354, length: 0.19183802604675293}
+            changes: *33
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *34
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *40
+          fault: null
+          steps: *41
+          events: *42
+          trace: *43
+          reached: 0
+          exchanges: *44
+          endings: *32
+          logs: {}
+          state:
+            clock: {start: 1798755448.2804637, length: 0.3325192928314209}
             changes: *33
             calls: []
             violation: null
@@ -338,7 +359,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745687.2534194, length: 0.3197362422943115}
+              clock: {start: 1798755446.7354748, length: 0.2561523914337158}
               changes: *47
               calls: []
               violation: null
@@ -359,7 +380,26 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745688.5223286, length: 0.38037109375}
+              clock: {start: 1798755447.622631, length: 0.23946738243103027}
+              changes: *47
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *34
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *48
+            fault: null
+            steps: *49
+            events: *50
+            trace: *51
+            reached: 1
+            exchanges: *44
+            endings: *32
+            logs: {}
+            state:
+              clock: {start: 1798755447.887782, length: 0.367307186126709}
               changes: *47
               calls: []
               violation: null
@@ -389,7 +429,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745688.989073, length: 0.30806732177734375}
+              clock: {start: 1798755448.6888967, length: 0.16113781929016113}
               changes: *33
               calls: []
               violation: null
@@ -431,7 +471,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745689.3947847, length: 0.36490797996520996}
+          clock: {start: 1798755448.883686, length: 0.17411136627197266}
           changes: &70
           - *63
           - table: *1
@@ -458,7 +498,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745689.8107102, length: 0.3262932300567627}
+          clock: {start: 1798755449.095648, length: 0.21782827377319336}
           changes: *70
           calls: []
           violation: null
@@ -480,7 +520,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745690.6044505, length: 0.3426544666290283}
+            clock: {start: 1798755449.7201378, length: 0.2387986183166504}
             changes: *70
             calls: []
             violation: null
@@ -500,7 +540,27 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745691.0278494, length: 0.36807870864868164}
+            clock: {start: 1798755449.9971185, length: 0.21557044982910156}
+            changes: *70
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *34
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *40
+          fault: null
+          steps: *74
+          events: *75
+          trace: *76
+          reached: 0
+          exchanges: *44
+          endings: *32
+          logs: {}
+          state:
+            clock: {start: 1798755450.6705835, length: 0.2576444149017334}
             changes: *70
             calls: []
             violation: null
@@ -525,7 +585,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745690.2215533, length: 0.3203136920928955}
+              clock: {start: 1798755449.355977, length: 0.327329158782959}
               changes: *82
               calls: []
               violation: null
@@ -546,7 +606,26 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745691.4560466, length: 0.28301024436950684}
+              clock: {start: 1798755450.2791967, length: 0.1969749927520752}
+              changes: *82
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *34
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *48
+            fault: null
+            steps: *83
+            events: *84
+            trace: *85
+            reached: 1
+            exchanges: *44
+            endings: *32
+            logs: {}
+            state:
+              clock: {start: 1798755450.5045166, length: 0.13683724403381348}
               changes: *82
               calls: []
               violation: null
@@ -579,7 +658,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745691.8518734, length: 0.2227482795715332}
+          clock: {start: 1798755451.0129778, length: 0.21304774284362793}
           changes: &101
           - *94
           - table: *1
@@ -606,7 +685,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745692.1063743, length: 0.33849573135375977}
+          clock: {start: 1798755451.2669225, length: 0.17698287963867188}
           changes: *101
           calls: []
           violation: null
@@ -628,7 +707,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745692.9262745, length: 0.2957587242126465}
+            clock: {start: 1798755451.626665, length: 0.12943816184997559}
             changes: *101
             calls: []
             violation: null
@@ -648,7 +727,27 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745693.2939048, length: 0.21790409088134766}
+            clock: {start: 1798755451.7752032, length: 0.14458060264587402}
+            changes: *101
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *34
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *40
+          fault: null
+          steps: *104
+          events: *75
+          trace: *105
+          reached: 0
+          exchanges: *44
+          endings: *32
+          logs: {}
+          state:
+            clock: {start: 1798755452.5489182, length: 0.17923903465270996}
             changes: *101
             calls: []
             violation: null
@@ -673,7 +772,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745692.5531094, length: 0.3010835647583008}
+              clock: {start: 1798755451.455294, length: 0.13460707664489746}
               changes: *107
               calls: []
               violation: null
@@ -694,7 +793,26 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745693.631792, length: 0.3452792167663574}
+              clock: {start: 1798755451.94353, length: 0.18419981002807617}
+              changes: *107
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *34
+              delay_queues: []
+              has_unread_keys: false
+          - plan: *108
+            fault: null
+            steps: *109
+            events: *84
+            trace: *110
+            reached: 1
+            exchanges: *44
+            endings: *32
+            logs: {}
+            state:
+              clock: {start: 1798755452.1634793, length: 0.2071232795715332}
               changes: *107
               calls: []
               violation: null
@@ -735,15 +853,15 @@ Checked:
         - &137 [{id: *120, position: 0, pauses_before: 0, is_uncontended: false}, 0]
         - &138 [{id: *121, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - &153 [{id: *122, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [{id: *123, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: &128 {actor: B, label: 2335947811, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: &129 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &256 [{id: *123, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&271 {id: &128 {actor: B, label: 2335947811, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [&272 {id: &129 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
         exchanges: &134 [*124, {slot: B, request: POST /graphql, status: 400, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}]
         endings: &135 {A: *22, B: &130 {has_succeeded: false, exit: null, stdout: "", stderr: ""}}
         logs: {}
         state:
-          clock: {start: 1798745694.0636516, length: 0.2326066493988037}
+          clock: {start: 1798755452.780551, length: 0.20831775665283203}
           changes: [{table: *125, row: ["3", "1", "1"], count: 1}]
           calls: []
           violation: null
@@ -755,26 +873,26 @@ Checked:
       - plan: *35
         fault: null
         steps: &163
-        - {slot: B, statement: *118, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *126, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *119, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *127, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &274 {slot: B, statement: *118, preamble: [BEGIN], session: {Sql: 1}, stage: Delivered, reply: *10, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &275 {slot: B, statement: *126, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *119, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &276 {slot: B, statement: *127, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &277 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *118, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *119, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: &164 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Ended: A}]
         trace: &165
-        - [{id: *128, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [{id: &139 {actor: B, label: 4210345266, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
-        - [{id: &140 {actor: B, label: 3199504364, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
-        - [{id: *129, position: 0, pauses_before: 0, is_uncontended: false}, 3]
-        - [{id: *120, position: 1, pauses_before: 0, is_uncontended: true}, 4]
-        - [{id: *123, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - &278 [{id: *128, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &279 [{id: &139 {actor: B, label: 4210345266, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &280 [{id: &140 {actor: B, label: 3199504364, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
+        - &281 [{id: *129, position: 0, pauses_before: 0, is_uncontended: false}, 3]
+        - [&260 {id: *120, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - &261 [{id: *123, position: 1, pauses_before: 0, is_uncontended: true}, 5]
         reached: 0
         exchanges: &166 [&141 {slot: B, request: POST /graphql, status: 201, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}, {slot: A, request: POST /graphql, status: 400, location: null, is_dropped: false, is_graphql: true, sets_cookie: false, body: []}]
         endings: &167 {A: *130, B: *22}
         logs: {}
         state:
-          clock: {start: 1798745694.3476326, length: 0.35588836669921875}
+          clock: {start: 1798755453.0098999, length: 0.19202399253845215}
           changes: [{table: *125, row: ["4", "1", "1"], count: 1}]
           calls: []
           violation: null
@@ -796,7 +914,7 @@ Checked:
           endings: *135
           logs: {}
           state:
-            clock: {start: 1798745695.3107884, length: 0.34914684295654297}
+            clock: {start: 1798755453.4874668, length: 0.2033982276916504}
             changes: [{table: *125, row: ["8", "1", "1"], count: 1}]
             calls: []
             violation: null
@@ -816,7 +934,7 @@ Checked:
           endings: *135
           logs: {}
           state:
-            clock: {start: 1798745696.6457906, length: 0.283602237701416}
+            clock: {start: 1798755454.3011203, length: 0.1207432746887207}
             changes: [{table: *125, row: ["15", "1", "1"], count: 1}]
             calls: []
             violation: null
@@ -859,7 +977,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745694.7632797, length: 0.4703648090362549}
+              clock: {start: 1798755453.2306626, length: 0.22957396507263184}
               changes:
               - table: *125
                 row: ["5", "1", "1"]
@@ -886,7 +1004,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745695.7387788, length: 0.49207425117492676}
+              clock: {start: 1798755453.7107282, length: 0.15777015686035156}
               changes:
               - table: *125
                 row: ["11", "1", "2"]
@@ -911,7 +1029,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745696.2876482, length: 0.34064745903015137}
+              clock: {start: 1798755453.9003139, length: 0.19798874855041504}
               changes:
               - table: *125
                 row: ["12", "1", "1"]
@@ -932,7 +1050,7 @@ Checked:
       - {Window: [[race, 1], {opener: *120, unaffected: []}]}
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*123], swaps_workers: false}
+            plan: &267 {order: [A, B], pauses: [*123], swaps_workers: false}
             fault: null
             steps:
             - *114
@@ -954,7 +1072,7 @@ Checked:
             - [*154, 4]
             - [*155, 5]
             - [*156, 6]
-            - [*157, 3]
+            - &269 [*157, 3]
             - [{id: {actor: B, label: 2485412619, occurrence: 0}, position: 1, pauses_before: 1, is_uncontended: true}, 7]
             - [{id: {actor: B, label: 4210345266, occurrence: 1}, position: 1, pauses_before: 1, is_uncontended: true}, 8]
             - [{id: {actor: B, label: 3199504364, occurrence: 1}, position: 1, pauses_before: 1, is_uncontended: true}, 9]
@@ -964,7 +1082,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745697.4728441, length: 0.45969557762145996}
+              clock: {start: 1798755454.702812, length: 0.26952385902404785}
               changes:
               - table: *125
                 row: ["18", "1", "1"]
@@ -1012,7 +1130,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745715.8769102, length: 0.3861098289489746}
+              clock: {start: 1798755462.1873932, length: 0.10289597511291504}
               changes:
               - table: *125
                 row: ["21", "1", "1"]
@@ -1043,8 +1161,8 @@ Checked:
           endings: *167
           logs: {}
           state:
-            clock: {start: 1798745727.640571, length: 0.20001697540283203}
-            changes: [{table: *125, row: ["31", "1", "1"], count: 1}]
+            clock: {start: 1798755466.3045208, length: 0.08288383483886719}
+            changes: [{table: *125, row: ["37", "1", "1"], count: 1}]
             calls: []
             violation: null
             keys: []
@@ -1079,7 +1197,7 @@ Checked:
         endings: *135
         logs: {}
         state:
-          clock: {start: 1798745698.0036523, length: 0.21470952033996582}
+          clock: {start: 1798755455.032629, length: 0.18413925170898438}
           changes: *175
           calls: []
           violation: null
@@ -1101,7 +1219,7 @@ Checked:
         endings: *167
         logs: {}
         state:
-          clock: {start: 1798745698.2694318, length: 0.21164941787719727}
+          clock: {start: 1798755455.2440884, length: 0.2056281566619873}
           changes: *175
           calls: []
           violation: null
@@ -1123,7 +1241,7 @@ Checked:
           endings: *167
           logs: {}
           state:
-            clock: {start: 1798745699.2003264, length: 0.3198659420013428}
+            clock: {start: 1798755455.8101192, length: 0.15944886207580566}
             changes: *175
             calls: []
             violation: null
@@ -1147,9 +1265,9 @@ Checked:
             exchanges: &186 [{slot: A, request: POST /graphql, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}, *141]
             endings: *167
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 43316)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 60014)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798745698.534833, length: 0.6087419986724854}
+              clock: {start: 1798755455.4737399, length: 0.3198208808898926}
               changes: *175
               calls: []
               violation: null
@@ -1169,9 +1287,9 @@ Checked:
             exchanges: *186
             endings: *167
             logs:
-              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 43320)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              A: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 60038)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798745699.5599096, length: 0.4034724235534668}
+              clock: {start: 1798755455.992567, length: 0.3376336097717285}
               changes: *175
               calls: []
               violation: null
@@ -1195,7 +1313,7 @@ Checked:
           endings: *135
           logs: {}
           state:
-            clock: {start: 1798745700.4750738, length: 0.30582618713378906}
+            clock: {start: 1798755456.6718538, length: 0.13708162307739258}
             changes: *175
             calls: []
             violation: null
@@ -1219,9 +1337,9 @@ Checked:
             exchanges: [*124, {slot: B, request: POST /graphql, status: null, location: null, is_dropped: true, is_graphql: false, sets_cookie: false, body: []}]
             endings: *135
             logs:
-              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 42212)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
+              B: "----------------------------------------\nException occurred during processing of request from ('127.0.0.1', 41074)\nTraceback (most recent call last):\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 691, in process_request_thread\n    self.finish_request(request, client_address)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 361, in finish_request\n    self.RequestHandlerClass(request, client_address, self)\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/socketserver.py\", line 755, in __init__\n    self.handle()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 436, in handle\n    self.handle_one_request()\n  File \"/root/.pyenv/versions/3.11.7/lib/python3.11/http/server.py\", line 424, in handle_one_request\n    method()\n  File \"/locklab/tests/check-app/explanations/server.py\", line 307, in do_POST\n    result = globals()[name](db)\n             ^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/tests/check-app/explanations/server.py\", line 25, in register\n    db.execute(\"INSERT INTO users VALUES ('ann')\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/psycopg/connection.py\", line 316, in execute\n    raise ex.with_traceback(None)\npsycopg.errors.UniqueViolation: duplicate key value violates unique constraint \"users_pkey\"\nDETAIL:  Key (name)=(ann) already exists.\n----------------------------------------\n"
             state:
-              clock: {start: 1798745700.0288157, length: 0.429490327835083}
+              clock: {start: 1798755456.3708124, length: 0.28505659103393555}
               changes: *175
               calls: []
               violation: null
@@ -1259,7 +1377,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745701.172987, length: 0.21918225288391113}
+          clock: {start: 1798755457.059294, length: 0.16921043395996094}
           changes: *70
           calls: []
           violation: null
@@ -1278,7 +1396,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745700.8732128, length: 0.251420259475708}
+          clock: {start: 1798755456.855076, length: 0.17759084701538086}
           changes: *70
           calls: []
           violation: null
@@ -1300,7 +1418,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745701.8121994, length: 0.3648569583892822}
+            clock: {start: 1798755457.4152608, length: 0.0912477970123291}
             changes: *70
             calls: []
             violation: null
@@ -1320,7 +1438,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745702.2486947, length: 0.2749311923980713}
+            clock: {start: 1798755457.5266442, length: 0.09444260597229004}
             changes: *70
             calls: []
             violation: null
@@ -1340,7 +1458,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745703.5200593, length: 0.5783076286315918}
+            clock: {start: 1798755458.5045066, length: 0.10093569755554199}
             changes: *70
             calls: []
             violation: null
@@ -1361,7 +1479,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745701.4180033, length: 0.3348677158355713}
+              clock: {start: 1798755457.2632937, length: 0.14047622680664062}
               changes: *82
               calls: []
               violation: null
@@ -1382,7 +1500,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745702.6158376, length: 0.38890910148620605}
+              clock: {start: 1798755457.6656644, length: 0.1396012306213379}
               changes: *82
               calls: []
               violation: null
@@ -1401,7 +1519,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745703.0671544, length: 0.3657658100128174}
+              clock: {start: 1798755457.828627, length: 0.12364792823791504}
               changes: *82
               calls: []
               violation: null
@@ -1430,7 +1548,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745704.264912, length: 0.49289369583129883}
+              clock: {start: 1798755458.6355195, length: 0.1334378719329834}
               changes: *82
               calls: []
               violation: null
@@ -1460,7 +1578,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745705.1446726, length: 0.3295454978942871}
+          clock: {start: 1798755458.920774, length: 0.12805485725402832}
           changes: *33
           calls: []
           violation: null
@@ -1479,7 +1597,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745704.902723, length: 0.1959691047668457}
+          clock: {start: 1798755458.8026037, length: 0.09823727607727051}
           changes: *33
           calls: []
           violation: null
@@ -1501,7 +1619,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745705.9303882, length: 0.38642263412475586}
+            clock: {start: 1798755459.177558, length: 0.09002399444580078}
             changes: *33
             calls: []
             violation: null
@@ -1521,7 +1639,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745706.4105802, length: 0.4348785877227783}
+            clock: {start: 1798755459.2861195, length: 0.08597874641418457}
             changes: *33
             calls: []
             violation: null
@@ -1541,7 +1659,7 @@ Checked:
           endings: *32
           logs: {}
           state:
-            clock: {start: 1798745707.7339327, length: 0.4005463123321533}
+            clock: {start: 1798755460.2845101, length: 0.08673739433288574}
             changes: *33
             calls: []
             violation: null
@@ -1562,7 +1680,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745705.5320876, length: 0.31424570083618164}
+              clock: {start: 1798755459.0725486, length: 0.09665584564208984}
               changes: *47
               calls: []
               violation: null
@@ -1583,7 +1701,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745706.9882922, length: 0.3919646739959717}
+              clock: {start: 1798755459.3851597, length: 0.09973478317260742}
               changes: *47
               calls: []
               violation: null
@@ -1602,7 +1720,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745707.4287233, length: 0.25919270515441895}
+              clock: {start: 1798755459.5008912, length: 0.09952664375305176}
               changes: *47
               calls: []
               violation: null
@@ -1627,7 +1745,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745708.3511553, length: 0.43115878105163574}
+              clock: {start: 1798755460.3895469, length: 0.0933234691619873}
               changes: *33
               calls: []
               violation: null
@@ -1657,7 +1775,7 @@ Checked:
             - *66
             - *206
             - *207
-            - &243 [{id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 4]
+            - &243 [&289 {id: *20, position: 1, pauses_before: 1, is_uncontended: false}, 4]
             - *208
             - [&211 {id: *46, position: 0, pauses_before: 1, is_uncontended: true}, 5]
             reached: 1
@@ -1665,7 +1783,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745720.472032, length: 0.27637290954589844}
+              clock: {start: 1798755464.144807, length: 0.08946490287780762}
               changes: *47
               calls: []
               violation: null
@@ -1688,15 +1806,15 @@ Checked:
             trace:
             - *66
             - *67
-            - [*209, 3]
-            - [*210, 4]
+            - &287 [*209, 3]
+            - &288 [*210, 4]
             - [*211, 2]
             reached: 1
             exchanges: *39
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745720.8141377, length: 0.21643853187561035}
+              clock: {start: 1798755464.2509902, length: 0.08970403671264648}
               changes: *33
               calls: []
               violation: null
@@ -1730,10 +1848,11 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745709.295985, length: 0.2849698066711426}
+          clock: {start: 1798755460.6019344, length: 0.09633111953735352}
           changes: &219
           - *94
-          - table: *1
+          - &257
+            table: *1
             row: [likes, "3", "1"]
             count: 1
           calls: []
@@ -1746,8 +1865,8 @@ Checked:
       - plan: *35
         fault: null
         steps: &222
-        - {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *64, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: B, statement: *65, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &258 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *64, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &259 {slot: B, statement: *65, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: null, request: 0, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *91, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *95, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *96, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: null, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: *72
@@ -1757,7 +1876,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745708.8708665, length: 0.37425732612609863}
+          clock: {start: 1798755460.4982796, length: 0.08466291427612305}
           changes: *219
           calls: []
           violation: null
@@ -1780,7 +1899,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745709.6234183, length: 0.39179491996765137}
+              clock: {start: 1798755460.713436, length: 0.09465813636779785}
               changes: *219
               calls: []
               violation: null
@@ -1806,7 +1925,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745710.1155353, length: 0.4275205135345459}
+              clock: {start: 1798755460.8215928, length: 0.08705854415893555}
               changes: *219
               calls: []
               violation: null
@@ -1846,7 +1965,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745711.125301, length: 0.5075523853302002}
+          clock: {start: 1798755461.0270405, length: 0.0892179012298584}
           changes: &239
           - *23
           - table: *1
@@ -1873,13 +1992,13 @@ Checked:
         - *236
         - *237
         - *238
-        - [{id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [&282 {id: *20, position: 1, pauses_before: 0, is_uncontended: true}, 4]
         reached: 0
         exchanges: *39
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745710.6255467, length: 0.4428212642669678}
+          clock: {start: 1798755460.9319742, length: 0.08608174324035645}
           changes: *239
           calls: []
           violation: null
@@ -1912,7 +2031,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745711.796666, length: 0.3765084743499756}
+              clock: {start: 1798755461.1299262, length: 0.09456634521484375}
               changes: *239
               calls: []
               violation: null
@@ -1943,7 +2062,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745712.2348876, length: 0.33377957344055176}
+              clock: {start: 1798755461.2347364, length: 0.0910959243774414}
               changes: *239
               calls: []
               violation: null
@@ -1973,7 +2092,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745713.0568066, length: 0.35032033920288086}
+          clock: {start: 1798755461.4347632, length: 0.08641576766967773}
           changes: *219
           calls: []
           violation: null
@@ -1992,7 +2111,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745712.6664393, length: 0.33029842376708984}
+          clock: {start: 1798755461.343857, length: 0.08164787292480469}
           changes: *219
           calls: []
           violation: null
@@ -2015,7 +2134,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745713.5177736, length: 0.3914937973022461}
+              clock: {start: 1798755461.5374618, length: 0.09928297996520996}
               changes: *219
               calls: []
               violation: null
@@ -2041,7 +2160,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745713.9901223, length: 0.2656409740447998}
+              clock: {start: 1798755461.6472533, length: 0.0942537784576416}
               changes: *219
               calls: []
               violation: null
@@ -2075,7 +2194,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745714.5666244, length: 0.3175206184387207}
+          clock: {start: 1798755461.8775673, length: 0.08454275131225586}
           changes: &251
           - *63
           - *250
@@ -2100,7 +2219,7 @@ Checked:
         endings: *32
         logs: {}
         state:
-          clock: {start: 1798745714.2856574, length: 0.24394869804382324}
+          clock: {start: 1798755461.765056, length: 0.09495234489440918}
           changes: *251
           calls: []
           violation: null
@@ -2123,7 +2242,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745714.9503655, length: 0.39012622833251953}
+              clock: {start: 1798755461.975057, length: 0.09244799613952637}
               changes: *251
               calls: []
               violation: null
@@ -2149,7 +2268,7 @@ Checked:
             endings: *32
             logs: {}
             state:
-              clock: {start: 1798745715.424501, length: 0.3779902458190918}
+              clock: {start: 1798755462.078302, length: 0.0926058292388916}
               changes: *251
               calls: []
               violation: null
@@ -2164,6 +2283,305 @@ Checked:
           has_late_job: false
           count: 2
     follow_ups: []
+  - operations: [[POST /graphql invoice, 'POST /graphql like [deletes invoices]'], false]
+    progress: {coverage: {run: [1, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *40
+        fault: null
+        steps: &268
+        - *114
+        - *115
+        - *116
+        - *117
+        - *212
+        - *213
+        events: *132
+        trace:
+        - *137
+        - *138
+        - *153
+        - *256
+        - [*61, 4]
+        - [*62, 5]
+        reached: 0
+        exchanges: &270 [*124, *31]
+        endings: *32
+        logs: {}
+        state:
+          clock: {start: 1798755463.2703815, length: 0.08673858642578125}
+          changes:
+          - &262
+            table: *1
+            row: [likes, "2", "1"]
+            count: -1
+          - *257
+          - table: *125
+            row: ["24", "1", "1"]
+            count: 1
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *34
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *35
+        fault: null
+        steps: &263
+        - *258
+        - *259
+        - {slot: A, statement: *118, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *126, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *119, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: *127, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &264 [{Answered: 0}, {Answered: 1}, {Ended: B}, {Answered: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}]
+        trace: &265
+        - *66
+        - *67
+        - [*260, 2]
+        - [{id: *121, position: 1, pauses_before: 0, is_uncontended: true}, 3]
+        - [{id: *122, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - *261
+        reached: 0
+        exchanges: &266 [*31, *124]
+        endings: *32
+        logs: {}
+        state:
+          clock: {start: 1798755463.1725678, length: 0.08839225769042969}
+          changes:
+          - *262
+          - *257
+          - table: *125
+            row: ["23", "1", "1"]
+            count: 1
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *34
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *35
+          fault: null
+          steps: *263
+          events: *264
+          trace: *265
+          reached: 0
+          exchanges: *266
+          endings: *32
+          logs: {}
+          state:
+            clock: {start: 1798755463.469623, length: 0.09200930595397949}
+            changes:
+            - *262
+            - *257
+            - table: *125
+              row: ["26", "1", "1"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *34
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: *267
+            fault: null
+            steps: *268
+            events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Paused: 3}, {Answered: 4}, {Answered: 5}, {Ended: B}, {Answered: 3}, {Ended: A}]
+            trace:
+            - *137
+            - *138
+            - *153
+            - [*53, 4]
+            - [*54, 5]
+            - *269
+            reached: 1
+            exchanges: *270
+            endings: *32
+            logs: {}
+            state:
+              clock: {start: 1798755463.3775685, length: 0.08051347732543945}
+              changes:
+              - *262
+              - *257
+              - table: *125
+                row: ["25", "1", "1"]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *34
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+    follow_ups: []
+  - operations: [['POST /graphql like [deletes invoices]', POST /graphql invoice], false]
+    progress: {coverage: {run: [3, 0], missed: [0, 0], pending: [0, 0]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
+    evidence:
+      serial:
+      - plan: *40
+        fault: null
+        steps: &283
+        - *13
+        - *14
+        - *15
+        - {slot: B, statement: *118, preamble: [BEGIN], session: {Sql: 2}, stage: Delivered, reply: *10, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *126, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *119, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: *127, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 1, request: 1, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        events: &284 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: B}]
+        trace: &285
+        - *45
+        - *52
+        - *227
+        - [*271, 3]
+        - [{id: *139, position: 1, pauses_before: 0, is_uncontended: true}, 4]
+        - [{id: *140, position: 1, pauses_before: 0, is_uncontended: true}, 5]
+        - [*272, 6]
+        reached: 0
+        exchanges: &286 [*21, *141]
+        endings: *32
+        logs: {}
+        state:
+          clock: {start: 1798755463.695575, length: 0.0912621021270752}
+          changes:
+          - *23
+          - *273
+          - table: *125
+            row: ["28", "1", "1"]
+            count: 1
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *34
+          delay_queues: []
+          has_unread_keys: false
+      - plan: *35
+        fault: null
+        steps:
+        - *274
+        - *275
+        - *276
+        - *277
+        - *232
+        - *233
+        - *234
+        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Answered: 5}, {Answered: 6}, {Ended: A}]
+        trace:
+        - *278
+        - *279
+        - *280
+        - *281
+        - [*68, 4]
+        - [*69, 5]
+        - [*282, 6]
+        reached: 0
+        exchanges: &290 [*141, *21]
+        endings: *32
+        logs: {}
+        state:
+          clock: {start: 1798755463.5782385, length: 0.1077723503112793}
+          changes:
+          - *23
+          - *273
+          - table: *125
+            row: ["27", "1", "1"]
+            count: 1
+          calls: []
+          violation: null
+          keys: []
+          expired_keys: []
+          ports: *34
+          delay_queues: []
+          has_unread_keys: false
+      order_varies: false
+      entries:
+      - Reference:
+          plan: *40
+          fault: null
+          steps: *283
+          events: *284
+          trace: *285
+          reached: 0
+          exchanges: *286
+          endings: *32
+          logs: {}
+          state:
+            clock: {start: 1798755463.9166715, length: 0.09248971939086914}
+            changes:
+            - *23
+            - *273
+            - table: *125
+              row: ["30", "1", "1"]
+              count: 1
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *34
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*140], swaps_workers: false}
+            fault: null
+            steps:
+            - *274
+            - *275
+            - *276
+            - *232
+            - *233
+            - *234
+            - *277
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Answered: 3}, {Answered: 4}, {Answered: 5}, {Ended: A}, {Answered: 2}, {Answered: 6}, {Ended: B}]
+            trace:
+            - *278
+            - *279
+            - *287
+            - *288
+            - [*289, 5]
+            - [{id: *140, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - [{id: *129, position: 0, pauses_before: 1, is_uncontended: true}, 6]
+            reached: 1
+            exchanges: *290
+            endings: *32
+            logs: {}
+            state:
+              clock: {start: 1798755463.8052049, length: 0.10112476348876953}
+              changes:
+              - *23
+              - *273
+              - table: *125
+                row: ["29", "1", "1"]
+                count: 1
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *34
+              delay_queues: []
+              has_unread_keys: false
+          number: 1
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 3
+    follow_ups: []
   unchecked: []
-  independent: [[[POST /graphql invoice, 'POST /graphql like [deletes invoices]'], false], [['POST /graphql like [deletes invoices]', POST /graphql invoice], false]]
+  independent: []
   aborted: null

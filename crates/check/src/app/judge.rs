@@ -13,7 +13,6 @@ pub(crate) mod gap;
 pub(crate) mod graph;
 pub(crate) mod harm;
 pub(crate) mod impact;
-pub(crate) mod independence;
 pub(crate) mod judgement;
 pub(crate) mod observation;
 pub(crate) mod outcome;

@@ -23,8 +23,6 @@ pub(crate) struct OperationPair<'a> {
     pub has_workers: bool,
     /// Whether B repeats A's operation, as a client does that got no answer.
     pub is_retry: bool,
-    /// Whether nothing points to a common row, so that the serial runs may end its search.
-    pub is_unlikely: bool,
     /// Whether B needs a row that A creates. It then races only A's job, and gets the id of that row.
     pub follows_job: bool,
 }
@@ -36,7 +34,7 @@ impl<'a> OperationPair<'a> {
             operations,
             has_workers: project.worker.is_some(),
             is_retry: false,
-            is_unlikely: false,
+
             follows_job: false,
         }
     }

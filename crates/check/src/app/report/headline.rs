@@ -54,10 +54,7 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         pairs.push(without_runs(operations, Conclusion::Inconclusive, reason));
     }
     let independent = check.independent.iter();
-    let reason = match check.recording {
-        Some(_) => "neither notices the other in the serial runs",
-        None => "neither writes what the other one uses",
-    };
+    let reason = "neither writes what the other one uses";
     pairs.extend(
         independent.map(|operations| without_runs(operations, Conclusion::Skipped, reason)),
     );

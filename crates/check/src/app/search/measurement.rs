@@ -6,7 +6,7 @@ use futures_util::future::try_join_all;
 
 use crate::{
     app::{
-        judge::{baseline::Baseline, independence, outcome::Run, success},
+        judge::{baseline::Baseline, outcome::Run, success},
         model::{
             ids::Role,
             overlap,
@@ -26,7 +26,7 @@ use crate::{
 /// Why a pair gets no further turn.
 pub(super) enum End {
     Searched,
-    /// Neither operation writes what the other one uses, or notices the other in the serial runs.
+    /// Neither operation writes what the other one uses.
     Independent,
     /// B's request is refused in the state of A's.
     Invalid,
@@ -137,9 +137,7 @@ pub(super) async fn measure<'a>(
     if let Some(expiry) = expiry::in_run(runner, host, first, Role::A, state).await? {
         return Ok(Err(End::Expired(expiry)));
     }
-    if operations.is_unlikely && independence::is_shown(&baseline) {
-        return Ok(Err(End::Independent));
-    }
+
     Ok(Ok(PairResult::new(baseline)))
 }
 

@@ -349,7 +349,7 @@ fn log_end(operations: &OperationPair<'_>, end: Option<&End>, result: Option<&Pa
     let reason = match end {
         None => "the time was up, or the check was interrupted",
         Some(End::Searched) => skip.as_deref().unwrap_or("its search is complete"),
-        Some(End::Independent) => "in the serial runs, neither notices the other",
+        Some(End::Independent) => "neither writes what the other one uses",
         Some(End::Invalid) => "B is refused in the state before A",
         Some(End::Expired(Expiry { reason, .. }) | End::Failed(reason)) => reason,
     };

@@ -71,8 +71,7 @@ pub(super) fn pairs<'a>(
         OperationPair::new(project, indexes.map(|index| &project.operations()[index]))
     };
     let mut add = |indexes: [usize; 2], requests: [usize; 2], round: usize, reason: &str| {
-        let mut operations = pair(indexes);
-        operations.is_unlikely = round == SHARED_TABLE_ROUND && !is_exhaustive;
+        let operations = pair(indexes);
         let round = operations
             .iter()
             .filter_map(|(_, it)| it.recorded())
