@@ -31,7 +31,12 @@ async fn exhaustive_brute_force_finds_no_further_failure() {
         assert_eq!(failures(folder, arguments).await, all, "{name}");
         all.len()
     };
-    let cases = table.lines().filter(|line| line.starts_with("pairs-"));
+    // With a time limit, the speed of the machine selects the pairs.
+    let has_selection = |line: &&str| {
+        let has_one_request = line.rsplit(' ').nth(1) == Some("../post.sh");
+        line.contains("--record") && !line.contains("--time") && !has_one_request
+    };
+    let cases = table.lines().filter(has_selection);
     assert!(join_all(cases.map(compare)).await.iter().sum::<usize>() > 0);
 }
 
