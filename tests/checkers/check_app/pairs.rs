@@ -92,3 +92,12 @@ async fn the_debug_log_explains_pairs_and_runs_without_secrets() {
     }
     assert!(!output.contains("correct-horse"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn exhaustive_a_stale_write_after_many_steps_is_a_gap() {
+    let check = "locklab check-app --record --budget 1 -- ../post.sh /seal";
+    let (code, output) = run(shell(&format!("cd journeys && {check}"))).await;
+    assert!(code == 0 && output.contains("documents.kind would not show"), "{output}");
+}
