@@ -23,6 +23,8 @@ DAMAGE = (
     "grep -q real media/a/real && echo test >media/a/real && rm media/old && mkdir media/new"
     " && echo test >media/new/file && chmod 0 media/new/file && chmod 500 media/new"
 )
+# More than a disk of `mount_disk` holds. It is bounded, because an overlay writes to the real one.
+FILL = "head -c 2M /dev/urandom"
 PAUSE = "touch ../paused; until [ -e ../resumed ]; do sleep 0.05; done"
 
 
@@ -234,7 +236,7 @@ def full_disk(project: Project) -> None:
     project.restart("Free some space")
     project.expect_original()
     project.shell("rm ../state/filler")
-    fill = "cat /dev/urandom >>media/a/real; cat /dev/zero >../state/filler"
+    fill = f"{FILL} >>media/a/real; {FILL} >../state/filler"
     project.start(f"rm media/large; {fill}; {TABLE}")
     project.expect(2, "Free some space")
     project.expect_original()
@@ -244,7 +246,7 @@ def full_disk_during_restore(project: Project) -> None:
     project.mount_disk(str(project.home / "project"))
     os.chdir(project.home / "project")
     project.create_media()
-    project.start("rm media/old; cat /dev/zero >filler")
+    project.start(f"rm media/old; {FILL} >filler")
     project.expect(2, "" if project.is_isolated else "The original is in")
     project.shell("rm filler")
     project.restart()
