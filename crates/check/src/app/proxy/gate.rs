@@ -9,7 +9,10 @@ use std::{
 
 use enum_map::EnumMap;
 use parking_lot::Mutex;
-use tokio::{sync::watch, time::Duration};
+use tokio::{
+    sync::watch,
+    time::{Duration, Instant},
+};
 
 use crate::app::{
     model::{
@@ -624,7 +627,9 @@ impl Traffic {
             if !is_worker && step.statement.is_blocking() {
                 self.background.insert(label);
             }
-            if !self.idle_log(step.slot).record(step.slot, &step.statement) && !is_worker {
+            if !self.idle_log(step.slot).record(step.slot, &step.statement, Instant::now())
+                && !is_worker
+            {
                 self.violation = Some(
                     "the application sent too many different statements outside of its operations"
                         .to_owned(),

@@ -22,7 +22,8 @@ const STATEMENTS_MAX: usize = 1_000;
 #[derive(Debug, Clone)]
 pub(crate) struct IdleStatement {
     pub statement: Statement,
-    first_at: Instant,
+    /// When each slot first sent it.
+    first_at: BTreeMap<Slot, Instant>,
     pub last_at: Instant,
     /// The longest time in which one process sent it twice.
     pub period: Option<Duration>,
@@ -38,9 +39,10 @@ impl IdleStatement {
         self.results > 0 && self.statement.may_change()
     }
 
-    /// Whether it is repeated, and not merely sent a few times in a row at start-up.
+    /// Whether one process repeats it, and has not merely sent it a few times in a row at start-up.
+    /// The processes may start seconds apart.
     pub(crate) fn is_periodic(&self) -> bool {
-        self.period.is_some() && self.last_at - self.first_at > waits::START_UP_BURST
+        self.sent_at.iter().any(|(slot, last)| *last - self.first_at[slot] > waits::START_UP_BURST)
     }
 }
 
@@ -66,20 +68,20 @@ impl IdleLog {
     }
 
     /// Returns false if the log is full.
-    pub(crate) fn record(&mut self, slot: Slot, statement: &Statement) -> bool {
+    pub(crate) fn record(&mut self, slot: Slot, statement: &Statement, now: Instant) -> bool {
         if self.0.len() >= STATEMENTS_MAX && !self.0.contains_key(&statement.label()) {
             return false;
         }
-        let now = Instant::now();
         let entry = self.0.entry(statement.label()).or_insert_with(|| IdleStatement {
             statement: statement.clone(),
-            first_at: now,
+            first_at: BTreeMap::new(),
             last_at: now,
             period: None,
             sent_at: BTreeMap::new(),
             has_been_empty: statement.is_blocking(),
             results: 0,
         });
+        entry.first_at.entry(slot).or_insert(now);
         entry.last_at = now;
         entry.period = entry.period.max(entry.sent_at.insert(slot, now).map(|at| now - at));
         true
@@ -90,5 +92,25 @@ impl IdleLog {
             entry.has_been_empty |= reply.is_empty();
             entry.results += usize::from(!reply.is_empty());
         }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_burst_at_each_start_is_no_poll() {
+        let statement = Statement::deferred_triggers();
+        let start = Instant::now();
+        let mut log = IdleLog::default();
+        let mut is_periodic_after = |slot, millis| {
+            log.record(slot, &statement, start + Duration::from_millis(millis));
+            log.0[&statement.label()].is_periodic()
+        };
+        for (slot, millis) in [(Slot::A, 0), (Slot::A, 5), (Slot::B, 3_000), (Slot::B, 3_005)] {
+            assert!(!is_periodic_after(slot, millis), "{millis}");
+        }
+        assert!(is_periodic_after(Slot::B, 4_000));
     }
 }
