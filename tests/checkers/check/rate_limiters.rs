@@ -57,8 +57,8 @@ planted! {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_a_race_after_a_full_window() {
-    let worker = handwritten("sliding_counter", 20_000);
-    let (code, report) = report(&["--rate=3/20s", "--only=race"], &worker).await;
+    let worker = handwritten("sliding_counter", 12_000);
+    let (code, report) = report(&["--rate=3/12s"], &worker).await;
     let checks = report["parts"][0]["checks"].to_string();
     assert!(code == 1 && checks.contains("just after a full window"), "{report:#}");
     assert!(checks.contains("in one Lua script"), "{report:#}");
