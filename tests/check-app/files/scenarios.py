@@ -40,6 +40,10 @@ def listing() -> dict[Path, tuple[int, int, int, bytes] | None]:
     return {path: describe(path) if path.is_file() else None for path in Path("media").rglob("*")}
 
 
+def visible_names() -> list[str]:
+    return sorted(set(os.listdir()) - {".locklab-copies"})
+
+
 class Project:
     """The working directory. Beside it are the state folder and the test's own files."""
 
@@ -49,6 +53,7 @@ class Project:
         self.is_isolated = is_isolated
         self.home = Path(stack.enter_context(tempfile.TemporaryDirectory()))
         self.output = self.home / "output"
+        self.earlier_output = ""
         os.chown(self.home, user, -1)
         os.chdir(self.home)
         shutil.copy(Path(__file__).with_name("server.py"), ".")
@@ -68,8 +73,9 @@ class Project:
         target = Path(arguments[-1]).absolute()
         self.stack.callback(subprocess.run, ["umount", "--lazy", target], check=True)
 
-    def mount_disk(self, folder: str) -> None:
-        self.mount("-t", "tmpfs", "-o", f"size=1m,mode=755,uid={self.user.pw_uid}", "disk", folder)
+    def mount_disk(self, folder: str, size: str = "1m") -> None:
+        options = f"size={size},mode=755,uid={self.user.pw_uid},gid={self.user.pw_gid}"
+        self.mount("-t", "tmpfs", "-o", options, "disk", folder)
 
     def spawn(self, *command: str) -> subprocess.Popen[bytes]:
         variables = {"HOME": str(self.home), "XDG_STATE_HOME": str(self.home / "state")}
@@ -93,21 +99,25 @@ class Project:
         assert self.spawn("sh", "-ec", script).wait() == 0, script
 
     def start(self, setup: str, operation: str = COUNT, *flags: str) -> None:
+        self.earlier_output = self.all_output()
         self.output.write_text("")
         isolation = "--isolate" if self.is_isolated else "--no-isolate"
         common = ["--files=media", "--budget=1", "--patience=5m", f"--setup={setup}"]
         command = ["--", "sh", "-ec", operation]
         self.check = self.spawn("../locklab", "check-app", isolation, *common, *flags, *command)
 
+    def all_output(self) -> str:
+        return self.earlier_output + self.output.read_text()
+
     def record(self, client: str, setup: str = TABLE) -> None:
         self.start(setup, client, "--record", "--serve=python3 ../server.py")
 
-    def await_condition(self, condition: Callable[[], bool]) -> None:
+    def await_condition(self, condition: Callable[[], bool], interval: float = 0.005) -> None:
         deadline = time.monotonic() + DEADLINE
         while not condition():
             assert self.check.poll() is None or condition(), "the check has ended"
             assert time.monotonic() < deadline
-            time.sleep(0.005)
+            time.sleep(interval)
 
     def await_pause(self) -> None:
         self.await_condition(Path("../paused").exists)
@@ -133,7 +143,8 @@ class Project:
 
     def expect_original(self) -> None:
         assert listing() == self.original, listing()
-        assert os.listdir("../state/locklab/files") == ["lock"]
+        for path in Path("../state/locklab/files").iterdir():
+            assert path.is_file() or str(path.resolve()) in self.all_output(), path
 
     def expect_upload(self) -> None:
         """The user's upload has survived, and nothing else has changed."""
@@ -305,7 +316,7 @@ def recreated_folder(project: Project) -> None:
     project.resume()
     project.expect(0)
     project.expect_original()
-    assert sorted(os.listdir()) == ["build", "edited", "log", "media", "mine"]
+    assert visible_names() == ["build", "edited", "log", "media", "mine"]
     assert sorted(os.listdir("build")) == ["mine", "new"]
     assert (Path("log").read_text(), Path("edited").read_text()) == ("1\n2\n", "mine\n")
 
@@ -326,14 +337,128 @@ def absent_folder(project: Project) -> None:
     project.shell("rm -r media")
     project.start("mkdir -p media && touch media/new && exit 7")
     project.expect(2, "exit status: 7")
-    assert not os.listdir()
+    assert not visible_names()
     project.shell("mkdir fixtures; touch fixtures/logo")
-    project.start(f"cp -r fixtures media && {TABLE}", f"test -e media/logo; {COUNT}")
-    project.expect(0)
-    if project.is_isolated:
-        project.start(f"cp fixtures/logo media/ && {TABLE}", f"test -e media/logo; {COUNT}")
+    for _ in range(2):
+        project.start(f"cp -r fixtures media && {TABLE}", f"test -e media/logo; {COUNT}")
         project.expect(0)
-    assert os.listdir() == ["fixtures"]
+        assert "overlay" not in project.output.read_text()
+    if project.is_isolated:
+        assert len(list(Path(".locklab-copies").glob("*/media/logo"))) == 1
+        for notice in "create that folder", "Using an empty folder":
+            project.start(f"cp fixtures/logo media/ && {TABLE}", f"test -e media/logo; {COUNT}")
+            project.expect(0, notice)
+    assert visible_names() == ["fixtures"]
+
+
+def absent_folder_of_another_program(project: Project) -> None:
+    if not project.is_isolated:
+        return
+    project.shell("rm -r media")
+    project.start(f"{TABLE}; {PAUSE}")
+    project.await_pause()
+    project.create_media()
+    with Path("media/old").open():
+        project.resume()
+        project.expect(0, "It stays in the project")
+    project.expect_original()
+
+
+def unrelated_error(project: Project) -> None:
+    """The setup's effect is that of one run, and the result is that of the mounts."""
+    project.shell("echo mine >settings; mkdir dist")
+    project.start("mv settings settings.bak; echo test >settings; exit 7")
+    project.expect(2, "exit status: 7")
+    assert Path("settings.bak").read_text() == "mine\n"
+    client = f"{post('echo Resource busy; false', 'weather')} || :; {post(':')}"
+    # An overlay allows no such rename.
+    for setup in ":", "perl -e 'rename q(dist), q(previous) or die $!'":
+        project.record(client, f"echo run >>runs && {setup} && {TABLE}")
+        project.expect(0, "The overlay did not help" if project.is_isolated else "")
+        assert project.output.read_text().count("Recorded POST /t") == 1
+    assert Path("runs").read_text() == "run\n" * 2
+
+
+def silent_mount_error(project: Project) -> None:
+    """The first attempt has a report, which lacks the request that only the overlay allows."""
+    link = post("touch new; ln -f new media/new 2>/dev/null", "u")
+    project.record(f"{link} || :; {post(':')}", f"{TABLE} -c 'CREATE TABLE u AS TABLE t'")
+    project.expect(0, "Checking 2 of 2")
+    assert "did not help" not in project.output.read_text()
+
+
+def file_added_during_first_attempt(project: Project) -> None:
+    """The second attempt does not see it, and must not take that for a removal."""
+    project.start(f"mkdir -p notes; {PAUSE}; rm -r media && {TABLE}")
+    project.await_pause()
+    project.shell("touch notes/mine mine")
+    project.resume()
+    project.expect(0)
+    assert Path("notes/mine").exists() and Path("mine").exists()
+
+
+def swapped_folder(project: Project) -> None:
+    """What the failed attempt has left is in the way of neither the second, nor the next check."""
+    swap = (
+        "mkdir fresh && touch fresh/logo && mv media previous && mv fresh media && rm -r previous"
+    )
+    for notice in "because it is a mount point", "which an earlier check needed":
+        project.start(f"{swap} && {TABLE}", f"test -e media/logo; {COUNT}")
+        project.expect(0, notice if project.is_isolated else "")
+        project.expect_original()
+        assert visible_names() == ["media"]
+
+
+def files_in_use(project: Project) -> None:
+    """A database and its journal are written back together, or not at all."""
+    if not project.is_isolated:
+        return
+    project.shell("mkdir src next; echo old | tee a b b-wal src/x b2 same; echo next >next/x")
+    edits = "rm b-wal; echo new | tee a-wal b b-shm src/x b2; echo old >same"
+    project.start(f"rm -r media || exit; {edits}; {TABLE}; {PAUSE}")
+    inode = Path("same").stat().st_ino
+    project.await_pause()
+    project.shell("mv src before; mv next src")
+    with Path("a").open(), Path("b-wal").open():
+        project.resume()
+        project.expect(0, "were not applied: a-wal, b, b-shm, b-wal, src/x.")
+    [kept] = project.home.glob("state/locklab/files/overlay-*/changes")
+    assert sorted(os.listdir(kept)) == ["a-wal", "b", "b-shm", "src"]
+    names = ["b", "b-wal", "src/x", "b2", ".locklab-copies/1/original/b2"]
+    assert [Path(name).read_text().strip() for name in names] == [
+        "old",
+        "old",
+        "next",
+        "new",
+        "old",
+    ]
+    assert Path("same").stat().st_ino == inode
+    project.expect_original()
+
+
+def files_in_use_in_container(project: Project) -> None:
+    """The project and the state folder are on overlays themselves."""
+    project.shell("mkdir ../image ../upper ../work")
+    options = "lowerdir=../image,upperdir=../upper,workdir=../work,userxattr"
+    project.mount("-t", "overlay", "-o", options, "state", str(project.home / "state"))
+    mount_overlay(project)
+    files_in_use(project)
+
+
+def moved_file(project: Project) -> None:
+    project.shell("echo photo >photo; echo logo >logo; touch -d yesterday photo logo")
+    project.start(f"mv photo media; cp -p logo media; mv media/old media/older; {TABLE}")
+    project.expect(0, "media.locklab-copy-1")
+    assert sorted(os.listdir("media.locklab-copy-1")) == [".gitignore", "photo"]
+    project.expect_original()
+
+
+def linked_parent(project: Project) -> None:
+    project.shell("mkdir -p storage/app other/app; echo mine >other/app/photo")
+    setup = f"mv storage previous && ln -s other storage && {TABLE}"
+    project.start(setup, COUNT, "--files=storage/app")
+    project.expect(2)
+    assert Path("other/app/photo").read_text() == "mine\n"
 
 
 def main(name: str) -> None:

@@ -1,12 +1,16 @@
-//! `files` loses nothing of the user's. `tests/check-app/files/scenarios.py` has the scenarios.
+//! `files` loses nothing of the user's. `tests/check-app/files/` has the scenarios and the property test.
 
 use nix::unistd::geteuid;
 
 use crate::support::check_app_command::{run, shell};
 
 async fn scenario(name: &str) {
+    script(&format!("scenarios.py {name}")).await;
+}
+
+async fn script(arguments: &str) {
     let user = if geteuid().is_root() { "" } else { "--map-current-user --keep-caps" };
-    let command = format!("exec unshare --mount {user} python files/scenarios.py {name}");
+    let command = format!("exec unshare --mount {user} python files/{arguments}");
     let (code, output) = run(shell(&command)).await;
     assert_eq!(code, 0, "{output}");
 }
@@ -107,4 +111,67 @@ async fn a_setup_can_recreate_a_folder() {
 #[cfg(feature = "slow-tests")]
 async fn an_absent_folder_stays_absent() {
     scenario("absent_folder").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_folder_that_another_program_creates_and_uses_stays() {
+    scenario("absent_folder_of_another_program").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn an_unrelated_error_leaves_the_first_result() {
+    scenario("unrelated_error").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_request_that_only_the_overlay_allows_is_checked() {
+    scenario("silent_mount_error").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_file_that_appears_during_the_first_attempt_stays() {
+    scenario("file_added_during_first_attempt").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_setup_can_move_a_folder_into_place() {
+    scenario("swapped_folder").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_write_back_leaves_files_in_use_alone() {
+    scenario("files_in_use").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_write_back_works_in_a_container() {
+    scenario("files_in_use_in_container").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_file_that_is_moved_into_a_folder_is_saved() {
+    scenario("moved_file").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_restore_follows_no_link_in_a_parent() {
+    scenario("linked_parent").await;
 }

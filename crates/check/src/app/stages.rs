@@ -4,6 +4,7 @@
 use std::{
     cell::Cell,
     io::{self, IsTerminal},
+    mem,
     os::fd::AsFd,
 };
 
@@ -24,8 +25,10 @@ use crate::{
         results::{check_result::CheckResult, finding::Finding},
         search::{pairs::Check, saved_runs::SavedCheck},
         testbed::{
-            context::Context, database::external::ExternalServer, files::Files, isolation,
-            public_port,
+            context::Context,
+            database::external::ExternalServer,
+            files::{Files, Task},
+            isolation, public_port,
         },
     },
     engine::{
@@ -55,7 +58,7 @@ pub(super) async fn with_outside_servers(
         isolation::forward(&mut forwarders, port, ("localhost".to_owned(), port)).await?;
     }
     let mut context = Context::new(project, listener.progress, listener.notice);
-    context.files = Files::open(&project.files)?.into();
+    context.files = Files::open(project)?.into();
     let mut listeners = Vec::new();
     if let Some(recording) = &project.recording {
         let (address, bound) = public_port::open(recording.port).await?;
@@ -66,7 +69,7 @@ pub(super) async fn with_outside_servers(
         context.external = Some(ExternalServer::connect(url).await?);
     }
     let report = reap_after(async {
-        let check = Box::pin(attempt_until_done(&context, stop, listener, listeners));
+        let check = Box::pin(attempt_layouts(&context, stop, listener, &listeners));
         let report = unless_refused(context.external.as_ref(), check).await;
         // A second signal may exit while the servers stop. The commands are already killed.
         if stop.is_cancelled() { context.files.borrow_mut().close(report) } else { report }
@@ -97,33 +100,67 @@ async fn unless_refused(
     }
 }
 
-/// Starts over if the undo log turns out not to suffice, or the mounts of `files` may be in the way.
-/// Each happens once at most.
+/// The result of one attempt at the check.
+struct AttemptResult {
+    report: AppReport,
+    /// What `--accept` has yet to write, because a second attempt may replace this one.
+    unsaved_entries: Vec<(Fingerprint, String)>,
+}
+
+/// Makes a second attempt if the layout of `files` may have caused a failure.
+async fn attempt_layouts(
+    context: &Context<'_>,
+    stop: &CancellationToken,
+    listener: &Listener<'_>,
+    public: &[TcpListener],
+) -> Fallible<AppReport> {
+    if let Some(notice) = context.files.borrow_mut().begin_first_attempt() {
+        context.notify(&notice);
+    }
+    let mut outcome = attempt_until_done(context, stop, listener, public).await;
+    let notice = (!stop.is_cancelled()).then(|| context.files.borrow_mut().begin_second_attempt());
+    if let Some(notice) = notice.flatten() {
+        context.notify(&notice);
+        context.stop_clock();
+        context.progress("Starting the database");
+        context.set_status(String::new());
+        let second = attempt_until_done(context, stop, listener, public).await;
+        if context.files.borrow_mut().end_second_attempt()? {
+            outcome = second;
+        } else {
+            context.notify("The overlay did not help, so the result is that of the first attempt.");
+        }
+    }
+    let AttemptResult { report, unsaved_entries } = outcome?;
+    save_entries(&unsaved_entries).map_err(Inconclusive::new)?;
+    Ok(report)
+}
+
+/// Starts over, once at most, if the undo log turns out not to suffice.
 async fn attempt_until_done(
     context: &Context<'_>,
     stop: &CancellationToken,
     listener: &Listener<'_>,
-    public: Vec<TcpListener>,
-) -> Fallible<AppReport> {
+    public: &[TcpListener],
+) -> Fallible<AttemptResult> {
     loop {
         let had_undo_log = context.copy_reason().is_none();
         let listeners = public.iter().map(duplicate).collect::<io::Result<_>>()?;
-        let report = attempt(context, stop, listener, listeners).await;
-        if let Some(reason) = context.copy_reason().filter(|_| had_undo_log) {
-            context.notify(&format!(
-                "Starting over, with a fresh copy of the database for each run: {reason}."
-            ));
-        } else if report.is_err()
-            && !stop.is_cancelled()
-            && context.files.borrow().may_change_layout()
-        {
-            let layout = context.files.borrow_mut().change_layout()?;
-            context.notify(&format!("A command had an error. Starting over, with {layout}."));
-            context.stop_clock();
-        } else {
-            return report;
-        }
+        let outcome = attempt(context, stop, listener, listeners).await;
+        let Some(reason) = context.copy_reason().filter(|_| had_undo_log) else {
+            return noted(context, Task::Runs, outcome);
+        };
+        context.notify(&format!(
+            "Starting over, with a fresh copy of the database for each run: {reason}."
+        ));
+        context.files.borrow_mut().forget_outcomes();
     }
+}
+
+/// Counts the result of a task towards the choice of a layout.
+fn noted<T>(context: &Context<'_>, task: Task, result: Fallible<T>) -> Fallible<T> {
+    let may_go_on = context.files.borrow_mut().note_outcome(task, result.is_ok());
+    result.and_then(|value| may_go_on.map(|()| value))
 }
 
 fn duplicate(listener: &TcpListener) -> io::Result<TcpListener> {
@@ -136,8 +173,9 @@ async fn attempt(
     stop: &CancellationToken,
     listener: &Listener<'_>,
     public: Vec<TcpListener>,
-) -> Fallible<AppReport> {
-    let mut check = unless_stopped(stop, Box::pin(Check::start(context))).await?;
+) -> Fallible<AttemptResult> {
+    let started = unless_stopped(stop, Box::pin(Check::start(context))).await;
+    let mut check = noted(context, Task::Startup, started)?;
     let testbeds = check.runners.iter().map(|runner| &runner.testbed);
     let upstreams = testbeds.map(|testbed| {
         (testbed.gate().clone(), Slot::OPERATIONS.map(|slot| testbed.addresses[&slot].app))
@@ -148,16 +186,16 @@ async fn attempt(
     {
         unless_stopped(stop, Box::pin(check.record(settings, &mut relay, address))).await?;
     }
-    let mut report = search(&mut check, stop, listener).await?;
-    while wants_another_check(&check, &report, stop, listener).await {
+    let mut outcome = search(&mut check, stop, listener).await?;
+    while wants_another_check(&check, &outcome.report, stop, listener).await {
         match unless_stopped(stop, Box::pin(check.repeat_failed_pairs())).await {
-            Ok(()) => report = search(&mut check, stop, listener).await?,
+            Ok(()) => outcome = search(&mut check, stop, listener).await?,
             Err(Inconclusive { reason, .. }) => {
                 context.notify(&format!("The findings were not checked again: {reason}"));
             }
         }
     }
-    Ok(report)
+    Ok(outcome)
 }
 
 /// A recording by hand is not lost with its report: the user may fix the code, and check the
@@ -190,7 +228,7 @@ async fn search(
     check: &mut Check<'_>,
     stop: &CancellationToken,
     listener: &Listener<'_>,
-) -> Fallible<AppReport> {
+) -> Fallible<AttemptResult> {
     let context = check.context;
     let had_undo_log = context.copy_reason().is_none();
     let is_first = Cell::new(true);
@@ -217,12 +255,14 @@ async fn search(
             .err()
             .unwrap_or_else(|| Inconclusive::new("no pair was checked".to_owned())));
     }
-    if searched.is_err() && !stop.is_cancelled() {
-        context.files.borrow().suspect_layout()?;
-    }
-    context.files.borrow_mut().keep_layout();
+    context.files.borrow_mut().note_outcome(Task::Runs, searched.is_ok())?;
+    let is_final = !context.files.borrow().needs_second_attempt();
     if searched.is_ok() {
-        let preview = |result: &CheckResult<'_>| (listener.preview)(&AppReport::of(result));
+        let preview = |result: &CheckResult<'_>| {
+            if is_final {
+                (listener.preview)(&AppReport::of(result));
+            }
+        };
         // The verdict stands, even if the user does not wait for its diagnosis.
         if let Err(Inconclusive { reason, .. }) =
             unless_stopped(stop, Box::pin(check.follow_up(&preview))).await
@@ -231,17 +271,28 @@ async fn search(
         }
         check.abandon_fixes();
     }
-    accept(&check.result).map_err(Inconclusive::new)?;
+    let mut unsaved_entries = new_entries(&check.result);
+    if is_final {
+        save_entries(&mem::take(&mut unsaved_entries)).map_err(Inconclusive::new)?;
+    }
     if let Some(path) = &context.project.runs_file {
         let catalog = check.runners[0].testbed.gate().borrow().catalog.as_deref().cloned();
         let requests = check.saved_requests.clone();
         SavedCheck::of(check.result(), catalog.unwrap_or_default(), requests).write(path)?;
     }
-    Ok(AppReport::of(check.result()))
+    Ok(AttemptResult { report: AppReport::of(check.result()), unsaved_entries })
 }
 
 /// Adds the findings that `--accept` has accepted to their file.
 pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
+    save_entries(&new_entries(result))
+}
+
+fn save_entries(entries: &[(Fingerprint, String)]) -> Result<(), String> {
+    if entries.is_empty() { Ok(()) } else { accepted::add(entries) }
+}
+
+fn new_entries(result: &CheckResult<'_>) -> Vec<(Fingerprint, String)> {
     let mut new: Vec<(Fingerprint, String)> = Vec::new();
     for (place, finding) in
         result.findings().into_iter().filter(|(_, finding)| finding.severity == Severity::Accepted)
@@ -259,5 +310,5 @@ pub(super) fn accept(result: &CheckResult<'_>) -> Result<(), String> {
             new.push((fingerprint, title));
         }
     }
-    if new.is_empty() { Ok(()) } else { accepted::add(&new) }
+    new
 }

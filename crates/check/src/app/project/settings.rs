@@ -68,6 +68,8 @@ pub struct Project {
     pub(crate) worker: Option<OsString>,
     /// Those of a recording are known only once it has ended.
     operations: OnceLock<Vec<Operation>>,
+    /// Those of a second recording, with another layout of `files`.
+    second_operations: OnceLock<Vec<Operation>>,
     pub(crate) recording: Option<RecordingSettings>,
     pub(crate) files: Vec<PathBuf>,
     pub(crate) ignore: Vec<String>,
@@ -180,6 +182,7 @@ impl Project {
             serve,
             worker: command(&args.worker, file.worker),
             operations: if recording.is_some() { OnceLock::new() } else { operations.into() },
+            second_operations: OnceLock::new(),
             files,
             ignore: [&file.ignore[..], &args.ignore].concat(),
             invariants,
@@ -206,12 +209,15 @@ impl Project {
     }
 
     pub(crate) fn operations(&self) -> &[Operation] {
-        self.operations.get().map_or(&[], Vec::as_slice)
+        self.second_operations.get().or(self.operations.get()).map_or(&[], Vec::as_slice)
     }
 
     /// Makes the recorded requests the operations.
     pub(crate) fn set_operations(&self, operations: Vec<Operation>) -> &[Operation] {
-        self.operations.get_or_init(|| operations)
+        match self.operations.get() {
+            None => self.operations.get_or_init(|| operations),
+            Some(_) => self.second_operations.get_or_init(|| operations),
+        }
     }
 
     /// Whether a person makes the recording, and so must see its notices.

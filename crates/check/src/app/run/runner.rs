@@ -159,7 +159,7 @@ impl<'a> Runner<'a> {
         self.testbed
             .context
             .files
-            .borrow()
+            .borrow_mut()
             .check_outputs(run.endings.values().map(|it| &it.stderr))?;
         for store in &mut self.testbed.stores {
             store.gap_locked.extend(run.gap_locked_tables().cloned());

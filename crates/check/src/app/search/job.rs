@@ -17,6 +17,7 @@ use crate::{
             status::Status,
             turns::{Turn, Turns},
         },
+        testbed::files::Task,
         waits,
     },
     engine::inconclusive::{Fallible, Inconclusive, inconclusive},
@@ -48,15 +49,17 @@ impl<'a> Job<'_, 'a> {
         {
             let started = Instant::now();
             let had_undo_log = context.copy_reason().is_none();
-            let remaining = match self.take_turn_with_profile(&mut turn).await {
+            let taken = self.take_turn_with_profile(&mut turn).await;
+            let task = Task::Pair(turn.operations.name());
+            context.files.borrow_mut().note_outcome(task, taken.is_ok())?;
+            let remaining = match taken {
                 Ok(remaining) => remaining,
                 Err(error) => {
                     // What stops the very first turn is mostly wrong with the whole project.
                     let is_first =
                         turn.number == 0 && (turn.taken == 0 || self.turns.pair_count() == 1);
                     let is_fatal = is_first && context.project.recording.is_none();
-                    let needs_other_testbed = context.files.borrow().may_change_layout()
-                        || had_undo_log != context.copy_reason().is_none();
+                    let needs_other_testbed = had_undo_log != context.copy_reason().is_none();
                     if is_fatal || needs_other_testbed {
                         return Err(error);
                     }

@@ -114,11 +114,12 @@ impl Commands<'_> {
             with_ticks(self.await_exit(&setup, limit), show_latest_line),
         )
         .await;
+        // Its exit may be noticed before its last lines.
+        setup.streams().await;
+        context.files.borrow_mut().check_outputs([setup.output()])?;
         let has_logged_in = self.gate.borrow().logins > 0 || !self.project.db.is_sql();
         let mut reason = match setup.status().filter(|_| has_exited) {
-            Some(status) if status.success() && has_logged_in => {
-                return context.files.borrow().check_outputs([setup.output()]);
-            }
+            Some(status) if status.success() && has_logged_in => return Ok(()),
             Some(status) if status.success() => "the setup command never connected to the test \
                 database, so Locklab ran nothing else. If it connected to another database, it may \
                 have changed that one. Make it use DATABASE_URL, or DB_HOST and DB_PORT. To start \

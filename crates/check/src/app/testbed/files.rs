@@ -3,19 +3,29 @@
 
 #![expect(clippy::disallowed_types, reason = "the times of files are those of the wall clock")]
 
+#[cfg(target_os = "linux")]
+mod archive;
+mod attempts;
 mod chunks;
 mod disk;
 mod folder;
 mod in_place;
+mod inventory;
 mod layout;
 mod messages;
 #[cfg(target_os = "linux")]
 mod mounted;
+mod moved_files;
+mod outcomes;
 #[cfg_attr(not(target_os = "linux"), path = "files/no_overlay.rs")]
 mod overlay;
 mod recovery;
 mod rescue;
+mod scope;
+mod setup;
 mod tree;
+#[cfg(target_os = "linux")]
+mod upper_layer;
 mod validation;
 mod workspace;
 #[cfg(target_os = "linux")]
@@ -25,19 +35,17 @@ use std::{
     collections::VecDeque,
     fs, io,
     path::{Path, PathBuf},
+    rc::Rc,
     time::SystemTime,
 };
 
+pub(crate) use self::outcomes::Task;
 use self::{
-    folder::Folder,
-    in_place::InPlaceFolder,
-    layout::{Layout, Retry},
-    overlay::Overlay,
-    tree::Listing,
-    workspace::Workspace,
+    attempts::Attempt, folder::Folder, in_place::InPlaceFolder, layout::Layout, overlay::Overlay,
+    scope::Scope, tree::Listing, workspace::Workspace,
 };
 use crate::{
-    app::testbed::isolation,
+    app::{project::settings::Project, testbed::isolation},
     engine::inconclusive::{Fallible, Inconclusive, inconclusive},
 };
 
@@ -52,20 +60,24 @@ pub(crate) struct Files {
     folders: Vec<(PathBuf, Box<dyn Folder>)>,
     /// After a failure, no further run may begin.
     failure: Option<String>,
-    project: PathBuf,
+    scope: Rc<Scope>,
     layout: Layout,
+    /// `None` without isolation, which has only one layout.
+    layout_file: Option<PathBuf>,
     overlay: Option<Overlay>,
-    retry: Retry,
+    attempt: Attempt,
+    /// Whether the last setup has failed while a folder was missing.
+    setup_lacked_folder: bool,
     recorded_since: Option<SystemTime>,
 }
 
 impl Files {
     /// First undoes what a killed check has left in these folders.
-    pub(crate) fn open(names: &[PathBuf]) -> Fallible<Self> {
+    pub(crate) fn open(settings: &Project) -> Fallible<Self> {
         let mut files = Self::default();
         let project = fs::canonicalize(".")?;
         let mut named: Vec<(PathBuf, &PathBuf)> = Vec::new();
-        for name in names {
+        for name in &settings.files {
             let path = validation::resolve(name, &project).map_err(|cause| {
                 Inconclusive::new(messages::failure(name, &io::Error::other(cause)))
             })?;
@@ -74,20 +86,20 @@ impl Files {
                 named.push((path, name));
             }
         }
-        let paths: Vec<&Path> = named.iter().map(|(path, _)| path.as_path()).collect();
+        let Some((_, first_name)) = named.first() else { return Ok(files) };
+        let folders = Vec::from_iter(named.iter().map(|(path, _)| path.clone()));
+        let state = workspace::state_folder(&project, &folders)
+            .map_err(|error| Inconclusive::new(messages::failure(first_name, &error)))?;
+        files.scope = Rc::new(Scope { project, folders, state });
+        #[cfg(target_os = "linux")]
+        upper_layer::UpperLayer::report_abandoned(&files.scope);
         for (path, name) in &named {
-            let folder = workspace::state_folder(&project, &paths)
-                .and_then(|state| open_folder(&state, path))
+            let folder = open_folder(&files.scope, path)
                 .map_err(|error| Inconclusive::new(messages::failure(name, &error)))?;
             files.folders.push((PathBuf::clone(name), folder));
         }
-        if isolation::is_active() && !files.folders.is_empty() {
-            files.retry = Retry::AfterSetupBegins;
-            if files.folders.iter().any(|(_, folder)| folder.was_missing()) {
-                files.layout = Layout::OverlayForSetup;
-            }
-        }
-        files.project = project;
+        let commands = settings.setup.iter().chain(&settings.serve).map(AsRef::as_ref);
+        files.layout_file = isolation::is_active().then(|| Layout::file(&files.scope, commands));
         Ok(files)
     }
 
@@ -160,6 +172,9 @@ impl Files {
     /// Restores the originals. A failure to do so replaces the check's result, and is also printed,
     /// because an interrupted check shows no error.
     pub(crate) fn close<T>(&mut self, mut result: Fallible<T>) -> Fallible<T> {
+        if let Err(error) = &result {
+            self.reconsider_overlay(&error.reason);
+        }
         if let Err(Inconclusive { reason: failure, .. }) = self.leave_overlay() {
             messages::warn(&failure);
             result = inconclusive(failure);
@@ -181,8 +196,8 @@ impl Drop for Files {
     }
 }
 
-fn open_folder(state: &Path, path: &Path) -> io::Result<Box<dyn Folder>> {
-    let (workspace, abandoned) = Workspace::create(state, path)?;
+fn open_folder(scope: &Rc<Scope>, path: &Path) -> io::Result<Box<dyn Folder>> {
+    let (workspace, abandoned) = Workspace::create(scope, path)?;
     abandoned.into_iter().try_for_each(|workspace| recovery::restore_backup(&workspace))?;
     recovery::restore_moved_original(&workspace)?;
     validation::check_contents(path)?;

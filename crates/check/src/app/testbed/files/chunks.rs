@@ -17,7 +17,7 @@ use super::disk;
 
 pub(super) const CHUNK_SIZE: u64 = 128 << 10;
 
-type Hash = [u8; 32];
+pub(super) type Hash = [u8; 32];
 
 /// How the bytes of a file stay available.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -148,6 +148,10 @@ impl Drop for Chunk {
             self.store.room.set(self.store.room.get() + self.length);
         }
     }
+}
+
+pub(super) fn hashes(chunks: &[Rc<Chunk>]) -> Vec<Hash> {
+    chunks.iter().map(|chunk| chunk.hash).collect()
 }
 
 pub(super) fn length(chunks: &[Rc<Chunk>]) -> u64 {

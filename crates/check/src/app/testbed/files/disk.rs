@@ -2,7 +2,7 @@
 
 use std::{
     fs::{self, File, Metadata, Permissions},
-    io::{self, ErrorKind},
+    io::{self, ErrorKind, Read},
     os::unix::fs::{MetadataExt, PermissionsExt, lchown, symlink},
     path::{Path, PathBuf},
 };
@@ -145,4 +145,39 @@ pub(super) fn remove(root: &Path) -> io::Result<()> {
         Ok(())
     })?;
     unless_vanished(root, fs::remove_dir_all(root))
+}
+
+/// Also removes the root, if that leaves it empty.
+pub(super) fn remove_empty_folders(root: &Path) {
+    let mut folders = Vec::new();
+    walk(root, Access::AsIs, &mut |path, metadata| {
+        folders.extend(metadata.is_dir().then(|| join(root, path)));
+        Ok(())
+    })
+    .ok();
+    folders.iter().rev().for_each(|folder| drop(fs::remove_dir(folder)));
+}
+
+/// Whether these are files with the same bytes, or links with the same target.
+pub(super) fn is_equal(one: &Path, other: &Path) -> bool {
+    const BLOCK_SIZE: u64 = 128 << 10;
+    let length = |path: &Path| Some(path.symlink_metadata().ok().filter(Metadata::is_file)?.len());
+    let read_block = |file: &File| {
+        let mut block = Vec::new();
+        file.take(BLOCK_SIZE).read_to_end(&mut block).map(|_| block)
+    };
+    let compare = || -> io::Result<bool> {
+        if length(one).is_none() || length(one) != length(other) {
+            return Ok(fs::read_link(one)? == fs::read_link(other)?);
+        }
+        let files = [File::open(one)?, File::open(other)?];
+        loop {
+            let block = read_block(&files[0])?;
+            let is_same = block == read_block(&files[1])?;
+            if !is_same || block.is_empty() {
+                return Ok(is_same);
+            }
+        }
+    };
+    compare().unwrap_or(false)
 }

@@ -2,11 +2,9 @@
 
 use std::io;
 
-use super::{tree::Listing, workspace::Workspace};
+use super::tree::Listing;
 
 pub(super) trait Folder {
-    fn workspace(&self) -> &Workspace;
-
     /// Whether it exists only to be a mount point.
     fn was_missing(&self) -> bool {
         false
@@ -17,7 +15,13 @@ pub(super) trait Folder {
         Ok(())
     }
 
-    fn original(&self) -> Listing;
+    /// Begins a run from the original. With isolation, a missing folder may be created for it.
+    fn begin_setup(&mut self, creates_missing: bool) -> io::Result<()>;
+
+    /// Also follows a setup that has failed.
+    fn end_setup(&mut self) -> io::Result<()> {
+        Ok(())
+    }
 
     fn snapshot(&mut self) -> io::Result<Listing>;
 
@@ -27,7 +31,5 @@ pub(super) trait Folder {
     fn end_run(&mut self) -> io::Result<()>;
 
     /// Leaves the user's folder as it was before the check. Only the first call has an effect.
-    fn close(&mut self) -> io::Result<()> {
-        Ok(())
-    }
+    fn close(&mut self) -> io::Result<()>;
 }

@@ -7,9 +7,10 @@ use super::{
     chunks::Retention,
     folder::Folder,
     messages,
+    moved_files::MovedFiles,
     rescue::Rescue,
     tree::{Listing, Tree},
-    validation::SIZE_MAX,
+    validation::{self, SIZE_MAX},
     workspace::Workspace,
 };
 
@@ -18,6 +19,7 @@ pub(super) struct InPlaceFolder {
     original: Listing,
     /// What the last run has left. `None` during a run.
     idle_state: Option<Listing>,
+    moved_files: MovedFiles,
     rescue: Rescue,
     backup: PathBuf,
     is_closed: bool,
@@ -42,6 +44,7 @@ impl InPlaceFolder {
         ));
         let rescue = Rescue::new(&workspace);
         Ok(Self {
+            moved_files: MovedFiles::new(&workspace, &original),
             tree,
             original,
             idle_state: Some(backed_up),
@@ -61,20 +64,18 @@ impl InPlaceFolder {
                 self.backup.display()
             )));
         }
-        match &self.idle_state {
-            Some(known) => self.rescue.save_changes(&mut self.tree, known),
-            None => self.tree.scan(Retention::HashOnly).map(drop),
-        }
+        validation::check_parents(&self.workspace.folder)?;
+        let present = match &self.idle_state {
+            Some(known) => self.rescue.save_changes(&mut self.tree, known)?,
+            None => self.tree.scan(Retention::HashOnly)?,
+        };
+        self.moved_files.save(&self.tree.root, &present, &mut self.rescue)
     }
 }
 
 impl Folder for InPlaceFolder {
-    fn workspace(&self) -> &Workspace {
-        &self.workspace
-    }
-
-    fn original(&self) -> Listing {
-        Rc::clone(&self.original)
+    fn begin_setup(&mut self, _creates_missing: bool) -> io::Result<()> {
+        self.begin_run(Some(&Rc::clone(&self.original)))
     }
 
     fn snapshot(&mut self) -> io::Result<Listing> {
@@ -95,7 +96,7 @@ impl Folder for InPlaceFolder {
     fn end_run(&mut self) -> io::Result<()> {
         if self.idle_state.is_none() {
             // If the scan fails, every difference from the original is rescued.
-            self.idle_state = Some(self.original());
+            self.idle_state = Some(Rc::clone(&self.original));
             self.idle_state = Some(self.tree.scan(Retention::HashOnly)?);
         }
         Ok(())

@@ -1,9 +1,85 @@
 //! What the user is told about their files.
 
 use std::{
+    collections::BTreeSet,
     io::{self, ErrorKind, IsTerminal, Write},
-    path::Path,
+    path::{Path, PathBuf},
 };
+
+use crate::engine::text::list;
+
+pub(super) const OVERLAY_LIMITS: &str = "In an overlay, renaming an existing folder fails with EXDEV, \
+    and so does a rename from a volume or from outside the project. Use `mv`, which then copies, or \
+    pass --no-isolate.";
+
+pub(super) fn second_attempt(has_mount_error: bool, layout: &str) -> String {
+    let cause = match has_mount_error {
+        true => {
+            "A command cannot remove a folder of `files`, or rename across it, because it is a mount point. Starting over"
+        }
+        false => "A command or a request failed. In case `files` is the cause, trying again",
+    };
+    format!(
+        "{cause} with {layout}. It covers no volume and nothing outside the project, so the setup \
+         repeats its changes there."
+    )
+}
+
+pub(super) fn saved_layout(layout: &str, file: &Path) -> String {
+    format!(
+        "Using {layout}, which an earlier check needed. To try without it, remove {}.",
+        file.display()
+    )
+}
+
+pub(super) fn setup_stopped(lacked_folder: bool) -> String {
+    let hint = " If it needs a missing folder of `files`, create that folder.";
+    format!(
+        "The setup failed halfway, and its changes to the project are not undone.{}",
+        if lacked_folder { hint } else { "" }
+    )
+}
+
+pub(super) fn created_folder(folder: &Path, moved: &io::Result<PathBuf>) -> String {
+    let result = match moved {
+        Ok(place) => {
+            format!("Your commands now use a copy, and its files are in {}", place.display())
+        }
+        Err(error) => format!("It stays in the project: {}", with_fix(error, "")),
+    };
+    format!("{} was created during the setup. {result}.", folder.display())
+}
+
+pub(super) fn left_alone(paths: &BTreeSet<PathBuf>) -> String {
+    format!(
+        "Your commands' changes to these paths were not applied: {}. Each, or a related file, may be \
+         open in another program, or was changed outside the overlay.",
+        list(paths.iter().map(|path| path.display().to_string()).collect())
+    )
+}
+
+pub(super) fn archived(archive: &Path) -> String {
+    format!(
+        "The files that your commands replaced or removed are in {}. Delete that folder if you do not need them.",
+        archive.display()
+    )
+}
+
+pub(super) fn kept(layer: &Path) -> String {
+    format!(
+        "Files that your commands wrote in the overlay, and that the project may lack, are in {}. Delete that folder if you do not need them.",
+        layer.display()
+    )
+}
+
+pub(super) fn killed_in_overlay(archives: &Path) -> String {
+    let mut text =
+        "An earlier check was killed before it had applied your commands' changes.".to_owned();
+    if archives.exists() {
+        text += &format!(" Any file that it had replaced or removed is in {}.", archives.display());
+    }
+    text
+}
 
 pub(super) fn no_overlay(error: &io::Error) -> String {
     format!(
@@ -18,8 +94,14 @@ pub(super) fn not_written_back(error: &io::Error) -> String {
 }
 
 /// Whether a program's output has the name or the system's text of an error at a mount point.
-pub(super) fn has_mount_error(output: &str) -> bool {
-    ["EXDEV", "ross-device link", "EBUSY", "esource busy"].iter().any(|text| output.contains(text))
+pub(super) fn has_mount_error(output: &str, folders: &[PathBuf]) -> bool {
+    output.lines().any(|line| {
+        let has_any = |texts: [&str; 2]| texts.iter().any(|text| line.contains(text));
+        let mut names = folders.iter().filter_map(|folder| folder.file_name()?.to_str());
+        // Many other things can be busy.
+        has_any(["EXDEV", "ross-device link"])
+            || has_any(["EBUSY", "esource busy"]) && names.any(|name| line.contains(name))
+    })
 }
 
 /// Unlike a notice, this is also printed with `--quiet`, and while a check is being dropped.
@@ -42,6 +124,14 @@ pub(super) fn not_restored(backup: &Path, error: &io::Error) -> io::Error {
     io::Error::other(format!(
         "it could not be restored: {cause}. The original is in {}, and the next check puts it back",
         backup.display()
+    ))
+}
+
+pub(super) fn not_rescued(copy: &Path, error: &io::Error) -> io::Error {
+    io::Error::other(format!(
+        "the files that were moved into it could not be saved: {}. They are in {}",
+        with_fix(error, ""),
+        copy.display()
     ))
 }
 

@@ -1,14 +1,17 @@
 //! Only Linux has isolation, and so an overlay.
 
-use std::{
-    io,
-    path::{Path, PathBuf},
-};
+use std::{io, path::PathBuf, rc::Rc};
+
+use super::{inventory::Inventory, scope::Scope};
 
 pub(super) enum Overlay {}
 
 impl Overlay {
-    pub(super) fn mount(_: &Path, _: &[PathBuf], _: &Path) -> io::Result<Self> {
+    pub(super) fn probe(_: &Rc<Scope>) -> io::Result<()> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
+
+    pub(super) fn mount(_: &Rc<Scope>, _: Option<&Inventory>) -> io::Result<Self> {
         Err(io::ErrorKind::Unsupported.into())
     }
 
@@ -20,7 +23,11 @@ impl Overlay {
         match *self {}
     }
 
-    pub(super) fn close(self) -> io::Result<()> {
-        match self {}
+    pub(super) fn unmount(&mut self) -> io::Result<()> {
+        match *self {}
+    }
+
+    pub(super) fn write_back(&self) -> io::Result<()> {
+        match *self {}
     }
 }

@@ -3,110 +3,98 @@
 //!
 //! It covers the mounted copies, which go on shielding the user's folders underneath.
 
-use std::{
-    env, fs, io,
-    os::unix::fs::MetadataExt,
-    path::{Path, PathBuf},
+use std::{collections::HashSet, env, fs, io, os::unix::fs::MetadataExt, path::PathBuf, rc::Rc};
+
+use nix::mount::{MntFlags, MsFlags, mount, umount2};
+
+use super::{
+    inventory::{ENTRIES_MAX, Inventory},
+    scope::Scope,
+    upper_layer::{TEMP_FOLDER, UpperLayer},
+    write_back,
 };
-
-use nix::{
-    mount::{MntFlags, MsFlags, mount, umount2},
-    unistd::geteuid,
-};
-
-use super::{disk, write_back::WriteBack};
-
-/// The commands' `TMPDIR`, from which they can rename a file into the project.
-const TEMP_FOLDER: &str = ".locklab-tmp";
 
 pub(super) struct Overlay {
-    project: PathBuf,
-    /// Holds the upper layer, which has what the commands have written.
-    home: PathBuf,
-    write_back: WriteBack,
+    scope: Rc<Scope>,
+    layer: UpperLayer,
+    /// The files that the write-back may replace or remove, unless they change.
+    before: Inventory,
 }
 
 impl Overlay {
-    /// `folders` are those of `files`, and `home` is a path that does not exist yet.
-    pub(super) fn mount(project: &Path, folders: &[PathBuf], home: &Path) -> io::Result<Self> {
-        let volumes = volumes(project, folders)?;
-        let private = folders.iter().cloned().chain([project.join(TEMP_FOLDER)]).collect();
-        let write_back = WriteBack::new(project, home.join("upper"), private);
-        let overlay = Self { project: project.to_owned(), home: home.to_owned(), write_back };
-        fs::create_dir(home)?;
-        overlay.mount_layers().or_else(|_| {
-            // In a container, the state folder is on an overlay itself, which can be no upper layer.
-            mount(Some("tmpfs"), home, Some("tmpfs"), MsFlags::empty(), Some("mode=700"))?;
-            overlay.mount_layers()
-        })?;
-        overlay.enter(&volumes).inspect_err(|_| drop(overlay.unmount()))?;
-        Ok(overlay)
+    /// Fails if the project cannot have an overlay.
+    pub(super) fn probe(scope: &Rc<Scope>) -> io::Result<()> {
+        volumes(scope)?;
+        UpperLayer::create(scope, HashSet::new())?.probe()
     }
 
-    fn mount_layers(&self) -> io::Result<()> {
-        let [upper, work] = ["upper", "work"].map(|name| self.home.join(name));
-        [&upper, &work].into_iter().try_for_each(fs::create_dir)?;
-        disk::set_metadata(&upper, &self.project.metadata()?);
-        let [upper, work] = [upper, work]
-            .map(|path| path.to_string_lossy().replace('\\', "\\\\").replace(',', "\\,"));
-        // Either way, the upper layer has whole files, which can be copied back.
-        let features =
-            if geteuid().is_root() { "redirect_dir=nofollow,metacopy=off" } else { "userxattr" };
-        let options = format!("lowerdir=.,upperdir={upper},workdir={work},index=off,{features}");
-        Ok(mount(
-            Some("overlay"),
-            &self.project,
-            Some("overlay"),
-            MsFlags::empty(),
-            Some(&*options),
-        )?)
+    /// Hides the paths that have appeared since `baseline`, so that a setup can create them again.
+    pub(super) fn mount(scope: &Rc<Scope>, baseline: Option<&Inventory>) -> io::Result<Self> {
+        let volumes = volumes(scope)?;
+        let mut before = Inventory::read(scope, ENTRIES_MAX);
+        let mut hidden = HashSet::new();
+        if let Some(baseline) = baseline {
+            hidden = before.added_since(baseline);
+            // The embedded servers have their files there.
+            hidden.retain(|path| scope.project.join(path).parent() != Some(&env::temp_dir()));
+            // After `mv x x.bak`, repeating the setup must not displace the real backup.
+            before.forget_renamed_files(baseline);
+        }
+        let mut layer = UpperLayer::create(scope, hidden)?;
+        layer.mount(&scope.project)?;
+        let overlay = Self { scope: Rc::clone(scope), layer, before };
+        overlay.enter(&volumes).inspect_err(|_| drop(overlay.detach()))?;
+        Ok(overlay)
     }
 
     fn enter(&self, volumes: &[PathBuf]) -> io::Result<()> {
         // The working directory is still the real project, so a relative path leads to the volume.
         for volume in volumes {
             let flags = MsFlags::MS_BIND | MsFlags::MS_REC;
-            mount(Some(volume), &self.project.join(volume), None::<&str>, flags, None::<&str>)?;
+            mount(
+                Some(volume),
+                &self.scope.project.join(volume),
+                None::<&str>,
+                flags,
+                None::<&str>,
+            )?;
         }
         fs::create_dir_all(self.temp_folder())?;
-        env::set_current_dir(&self.project)
+        env::set_current_dir(&self.scope.project)
     }
 
     pub(super) fn temp_folder(&self) -> PathBuf {
-        self.project.join(TEMP_FOLDER)
+        self.scope.project.join(TEMP_FOLDER)
     }
 
     /// The kernel detaches a mount if a process outside removes its mount point.
     pub(super) fn verify(&self) -> io::Result<()> {
-        if self.project.metadata()?.dev() == fs::metadata(".")?.dev() {
+        if self.scope.project.metadata()?.dev() == fs::metadata(".")?.dev() {
             return Ok(());
         }
         Err(io::Error::other("another program replaced the project's folder. Run the check again"))
     }
 
-    fn unmount(&self) -> io::Result<()> {
-        umount2(&self.project, MntFlags::MNT_DETACH)?;
-        env::set_current_dir(&self.project)
+    fn detach(&self) -> io::Result<()> {
+        umount2(&self.scope.project, MntFlags::MNT_DETACH)?;
+        env::set_current_dir(&self.scope.project)
     }
 
-    /// Applies what the commands have written outside `files` to the real project.
-    pub(super) fn close(self) -> io::Result<()> {
+    pub(super) fn unmount(&mut self) -> io::Result<()> {
         self.verify()?;
-        let changes = self.write_back.changes();
-        self.unmount()?;
-        self.write_back.apply(&changes?)
+        self.detach()?;
+        self.layer.trusts_project = true;
+        Ok(())
     }
-}
 
-impl Drop for Overlay {
-    fn drop(&mut self) {
-        umount2(&self.home, MntFlags::MNT_DETACH).ok();
-        disk::remove(&self.home).ok();
+    /// Applies what the commands have written outside `files`. The overlay must be unmounted.
+    pub(super) fn write_back(&self) -> io::Result<()> {
+        write_back::apply(&self.scope, &self.layer, &self.before)
     }
 }
 
 /// The relative paths of the other mount points in the project, which an overlay would hide.
-fn volumes(project: &Path, folders: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
+fn volumes(Scope { project, folders, .. }: &Scope) -> io::Result<Vec<PathBuf>> {
     const ESCAPES: [(&str, &str); 4] =
         [("\\040", " "), ("\\011", "\t"), ("\\012", "\n"), ("\\134", "\\")];
     let mut volumes = Vec::new();
@@ -116,7 +104,7 @@ fn volumes(project: &Path, folders: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
             ESCAPES.iter().fold(escaped, |text, (code, own)| text.replace(code, own)),
         );
         let Ok(relative) = path.strip_prefix(project) else { continue };
-        if path == project || folders.iter().any(|folder| path.starts_with(folder)) {
+        if path == *project || folders.iter().any(|folder| path.starts_with(folder)) {
             continue;
         }
         if folders.iter().any(|folder| folder.starts_with(&path)) {

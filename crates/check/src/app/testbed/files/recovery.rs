@@ -6,6 +6,7 @@ use std::{fs, io, path::Path};
 use super::{
     chunks::Retention,
     disk, messages,
+    moved_files::MovedFiles,
     rescue::Rescue,
     tree::{Listing, Tree},
     workspace::{self, Workspace},
@@ -19,8 +20,28 @@ pub(super) fn restore_backup(abandoned: &Workspace) -> io::Result<()> {
         abandoned.discard_backup()?;
         announce(&abandoned.folder);
     }
+    if abandoned.working_copy().exists() {
+        discard_working_copy(abandoned)
+            .map_err(|error| messages::not_rescued(&abandoned.working_copy(), &error))?;
+    }
     Rescue::new(abandoned).publish();
     Ok(())
+}
+
+fn discard_working_copy(abandoned: &Workspace) -> io::Result<()> {
+    let copy = abandoned.working_copy();
+    let scan = |root: &Path| Tree::new(root, &abandoned.chunk_store()).scan(Retention::HashOnly);
+    let original = scan(&abandoned.original())?;
+    MovedFiles::new(abandoned, &original).save(
+        &copy,
+        &scan(&copy)?,
+        &mut Rescue::new(abandoned),
+    )?;
+    if original.is_empty() {
+        // It was created as a mount point.
+        fs::remove_dir(&abandoned.folder).ok();
+    }
+    disk::remove(&copy)
 }
 
 /// Earlier versions moved the original to `.NAME.locklab/original`, or created `absent` there.

@@ -46,8 +46,8 @@ impl Rescue {
         }
     }
 
-    /// Scans the folder, and saves whatever is new or has changed since `known`.
-    pub(super) fn save_changes(&mut self, tree: &mut Tree, known: &Listing) -> io::Result<()> {
+    /// Scans the folder, and saves whatever is new or has changed since `known`. Returns the last scan.
+    pub(super) fn save_changes(&mut self, tree: &mut Tree, known: &Listing) -> io::Result<Listing> {
         let mut known = Rc::clone(known);
         for _ in 0..SCANS_MAX {
             let present = tree.scan(Retention::HashOnly)?;
@@ -59,19 +59,25 @@ impl Rescue {
                     is_unchanged = false;
                     disk::unless_vanished(
                         &self.folder.join(&version.path),
-                        self.save(version, old),
+                        self.save(&tree.root, version, old),
                     )?;
                 }
             }
+            known = present;
             if is_unchanged {
                 break;
             }
-            known = present;
         }
-        Ok(())
+        Ok(known)
     }
 
-    fn save(&mut self, version: &Rc<Version>, old: Option<&Version>) -> io::Result<()> {
+    /// `root` is the folder, or its working copy.
+    pub(super) fn save(
+        &mut self,
+        root: &Path,
+        version: &Rc<Version>,
+        old: Option<&Version>,
+    ) -> io::Result<()> {
         let last = self.saved.get(&version.path);
         match version.content {
             Content::Special => return Ok(()),
@@ -83,7 +89,7 @@ impl Rescue {
             }
             _ => {}
         }
-        let source = disk::join(&self.folder, &version.path);
+        let source = disk::join(root, &version.path);
         let parent = self.create_folder(version.path.parent().unwrap_or(Path::new("")))?;
         let target = parent.join(source.file_name().unwrap_or_default());
         let is_free = |path: &Path| path.symlink_metadata().is_err();
@@ -144,7 +150,7 @@ impl Rescue {
         if self.staging.exists() && fs::remove_dir(&self.staging).is_err() {
             let place = self.move_beside_folder().unwrap_or_else(|_| self.staging.clone());
             messages::warn(&format!(
-                "Files in {} were added or changed between runs, or during or after a killed check. They are now in {}. Move back what you need before you run `git clean`.",
+                "Files in {} may be yours: they were moved there, or written between runs, or during or after a killed check. They are now in {}. Move back what you need before you run `git clean`.",
                 self.folder.display(),
                 place.display()
             ));

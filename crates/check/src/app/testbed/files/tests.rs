@@ -4,12 +4,14 @@ use std::{
     os::unix::fs::symlink,
     path::{Path, PathBuf},
     process::Command,
+    rc::Rc,
 };
 
 use super::{
     chunks::{ChunkStore, Retention},
     folder::Folder,
     open_folder,
+    scope::Scope,
     tree::Tree,
     validation,
 };
@@ -31,9 +33,14 @@ fn names(folder: &Path) -> Vec<String> {
     names
 }
 
+fn scope(root: &Path) -> Rc<Scope> {
+    let folders = vec![root.join("media")];
+    Rc::new(Scope { project: root.to_owned(), folders, state: root.join("state") })
+}
+
 fn open(root: &Path) -> Box<dyn Folder> {
     fs::create_dir_all(root.join("state")).unwrap();
-    open_folder(&root.join("state"), &root.join("media")).unwrap()
+    open_folder(&scope(root), &root.join("media")).unwrap()
 }
 
 fn read(root: &Path, path: &str) -> String {
@@ -50,7 +57,7 @@ fn any_snapshot_comes_back_and_then_the_original() {
     fs::write(media.join("upload"), "new").unwrap();
     let later = folder.snapshot().unwrap();
 
-    folder.begin_run(Some(&folder.original())).unwrap();
+    folder.begin_setup(false).unwrap();
     assert_eq!(names(&media), ["a"]);
     assert_eq!(read(&media, "a/real.txt"), "real");
     fs::remove_dir_all(media.join("a")).unwrap();
@@ -60,7 +67,7 @@ fn any_snapshot_comes_back_and_then_the_original() {
     folder.begin_run(Some(&later)).unwrap();
     assert_eq!([read(&media, "a/real.txt"), read(&media, "upload")], ["edit", "new"]);
 
-    let error = open_folder(&root.join("state"), &media.join("a")).err().unwrap();
+    let error = open_folder(&scope(&root), &media.join("a")).err().unwrap();
     assert!(error.to_string().contains("another check"), "{error}");
     folder.close().unwrap();
     drop(folder);
@@ -75,7 +82,7 @@ fn every_version_between_runs_is_rescued_and_an_open_log_only_once() {
     let mut log = File::options().append(true).open(root.join("media/a/real.txt")).unwrap();
     let mut folder = open(&root);
     for number in ["1", "2", "3"] {
-        folder.begin_run(Some(&folder.original())).unwrap();
+        folder.begin_setup(false).unwrap();
         fs::write(root.join("media/own"), number).unwrap();
         folder.end_run().unwrap();
         fs::write(root.join("media/upload"), number).unwrap();

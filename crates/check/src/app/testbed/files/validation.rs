@@ -94,3 +94,13 @@ pub(super) fn check_count(count: usize) -> io::Result<()> {
     }
     Ok(())
 }
+
+/// A link could lead a restore to other files.
+pub(super) fn check_parents(folder: &Path) -> io::Result<()> {
+    if folder.ancestors().skip(1).any(Path::is_symlink) {
+        return Err(io::Error::other(
+            "a command replaced its parent with a link. Remove the link, or name its target in `files`",
+        ));
+    }
+    Ok(())
+}

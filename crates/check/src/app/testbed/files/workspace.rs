@@ -12,6 +12,7 @@ use std::{
     },
     path::{Path, PathBuf},
     rc::Rc,
+    time::SystemTime,
 };
 
 use nix::unistd::geteuid;
@@ -19,20 +20,21 @@ use nix::unistd::geteuid;
 use super::{
     chunks::ChunkStore,
     disk::{self, Access},
+    scope::Scope,
     validation::SIZE_MAX,
 };
 use crate::app::testbed::environment;
 
-const LOCK: &str = "lock";
+pub(super) const LOCK: &str = "lock";
 /// A file with the path of the user's folder.
 const PATH: &str = "path";
-/// Holds a copy of the original that nothing depends on after a kill.
+/// Holds a copy of the original that is never put back.
 const SCRATCH: &str = "scratch";
 /// The name of that copy for as long as the user's folder may differ from it.
 const BACKUP: &str = "backup";
 
 /// The folder of all workspaces. A container's user often has no home, or has it in the repository.
-pub(super) fn state_folder(project: &Path, folders: &[&Path]) -> io::Result<PathBuf> {
+pub(super) fn state_folder(project: &Path, folders: &[PathBuf]) -> io::Result<PathBuf> {
     let private_name = format!("locklab-files-{}", geteuid());
     let candidates = [
         environment::absolute_path("XDG_STATE_HOME").map(|state| state.join("locklab/files")),
@@ -46,7 +48,8 @@ pub(super) fn state_folder(project: &Path, folders: &[&Path]) -> io::Result<Path
             path.ancestors().find_map(|path| path.canonicalize().ok()).unwrap_or_default();
         if folders
             .iter()
-            .chain(&repository)
+            .map(PathBuf::as_path)
+            .chain(repository)
             .any(|folder| path.starts_with(folder) || existing.starts_with(folder))
         {
             continue;
@@ -65,17 +68,19 @@ pub(super) fn state_folder(project: &Path, folders: &[&Path]) -> io::Result<Path
     ))
 }
 
-/// Dropping it removes it, unless it holds files of the user's.
+/// Dropping it removes it, unless it may hold files of the user's.
 pub(super) struct Workspace {
     /// The user's folder.
     pub folder: PathBuf,
+    pub scope: Rc<Scope>,
     home: PathBuf,
     _lock: File,
 }
 
 impl Workspace {
     /// Returns a new workspace, and those that killed checks have left for overlapping folders.
-    pub(super) fn create(state: &Path, folder: &Path) -> io::Result<(Self, Vec<Self>)> {
+    pub(super) fn create(scope: &Rc<Scope>, folder: &Path) -> io::Result<(Self, Vec<Self>)> {
+        let state = &scope.state;
         let registry = open_lock(state)?;
         registry.lock()?;
         let mut abandoned = Vec::new();
@@ -85,7 +90,12 @@ impl Workspace {
             let other = PathBuf::from(OsString::from_vec(path));
             let overlaps =
                 other.is_absolute() && (other.starts_with(folder) || folder.starts_with(&other));
-            let workspace = lock(&home).map(|_lock| Self { folder: other, home, _lock });
+            let workspace = lock(&home).map(|_lock| Self {
+                folder: other,
+                scope: Rc::clone(scope),
+                home,
+                _lock,
+            });
             // The others are dropped, which frees their space.
             if overlaps {
                 abandoned.extend(Some(workspace?).filter(Self::has_user_files));
@@ -93,7 +103,8 @@ impl Workspace {
         }
         let home = state.join(format!("{:016x}", rand::random::<u64>()));
         DirBuilder::new().mode(0o700).create(&home).map_err(disk::at(state))?;
-        let workspace = Self { folder: folder.to_owned(), _lock: lock(&home)?, home };
+        let workspace =
+            Self { folder: folder.to_owned(), scope: Rc::clone(scope), _lock: lock(&home)?, home };
         fs::write(workspace.home.join(PATH), folder.as_os_str().as_encoded_bytes())
             .map_err(disk::at(state))?;
         Ok((workspace, abandoned))
@@ -107,8 +118,14 @@ impl Workspace {
         self.home.join("copy")
     }
 
-    pub(super) fn overlay(&self) -> PathBuf {
-        self.home.join("overlay")
+    pub(super) fn created_at(&self) -> SystemTime {
+        let modified = self.home.join(PATH).metadata().and_then(|metadata| metadata.modified());
+        modified.unwrap_or_else(|_| SystemTime::now())
+    }
+
+    /// The path that [`Self::copy_original`] returns.
+    pub(super) fn original(&self) -> PathBuf {
+        self.original_in(SCRATCH)
     }
 
     pub(super) fn rescued(&self) -> PathBuf {
@@ -118,7 +135,7 @@ impl Workspace {
     /// Returns the path of the copy, where there is nothing if the folder does not exist.
     pub(super) fn copy_original(&self) -> io::Result<PathBuf> {
         fs::create_dir(self.home.join(SCRATCH)).map_err(disk::at(&self.home))?;
-        let copy = self.original_in(SCRATCH);
+        let copy = self.original();
         disk::copy(&self.folder, &copy, Access::AsIs)?;
         Ok(copy)
     }
@@ -144,7 +161,7 @@ impl Workspace {
     }
 
     fn has_user_files(&self) -> bool {
-        [self.home.join(BACKUP), self.rescued()]
+        [self.home.join(BACKUP), self.rescued(), self.working_copy()]
             .iter()
             .any(|path| path.try_exists().unwrap_or(true))
     }
@@ -153,10 +170,10 @@ impl Workspace {
 impl Drop for Workspace {
     fn drop(&mut self) {
         // The large parts go first: without its `path`, no later check would finish the removal.
-        for path in
-            [self.home.join("chunks"), self.home.join(SCRATCH), self.working_copy(), self.overlay()]
-        {
-            disk::remove(&path).ok();
+        disk::remove(&self.home.join("chunks")).ok();
+        // The recovery compares a working copy with the original.
+        if !self.working_copy().exists() {
+            disk::remove(&self.home.join(SCRATCH)).ok();
         }
         if !self.has_user_files() {
             disk::remove(&self.home).ok();

@@ -1,142 +1,254 @@
-//! Applies the upper layer of an overlay to the real project, except for the folders of `files`.
-//! What another program has changed meanwhile is neither overwritten nor deleted.
+//! Applies the upper layer of an overlay to the real project, and destroys nothing.
+//!
+//! Files enter and leave the project only by renames that cannot replace one, and each original
+//! moves to an archive. All copies are made first and removals come last, so a kill or a full disk
+//! leaves every file under its old or its new name.
 
 use std::{
-    collections::BTreeSet,
-    ffi::OsString,
+    collections::{BTreeMap, BTreeSet},
+    ffi::OsStr,
     fs::{self, Metadata},
-    io,
-    os::unix::fs::MetadataExt,
+    io::{self, ErrorKind},
+    os::unix::{ffi::OsStrExt, fs::MetadataExt},
     path::{Path, PathBuf},
-    time::{Duration, SystemTime},
 };
+
+use locklab_proc::may_be_open;
 
 use super::{
+    archive::{self, Archive},
     disk::{self, Access},
+    inventory::{self, Inventory, Stamp},
     messages,
+    scope::Scope,
+    upper_layer::{Changes, UpperLayer},
 };
 
-pub(super) struct WriteBack {
-    project: PathBuf,
-    upper: PathBuf,
-    /// The paths that must stay as they are.
-    private: Vec<PathBuf>,
-    since: SystemTime,
+/// The two folders of the archive.
+const STAGED: &str = "staged";
+const ORIGINAL: &str = "original";
+
+/// The overlay must be unmounted. `before` is the project as it was when the overlay was mounted.
+pub(super) fn apply(scope: &Scope, layer: &UpperLayer, before: &Inventory) -> io::Result<()> {
+    let changes = layer.changes(before)?;
+    let mut write_back = WriteBack {
+        scope,
+        before,
+        archive: None,
+        staged: BTreeMap::new(),
+        skipped: BTreeSet::new(),
+    };
+    let result = write_back.stage(&layer.root, &changes).and_then(|()| write_back.apply(&changes));
+    write_back.finish();
+    result
 }
 
-/// A file, a link or a folder that the commands have written.
-pub(super) struct Change {
-    /// Relative to the project.
-    path: PathBuf,
-    metadata: Metadata,
-    /// The names that the commands have left in a folder.
-    entries: BTreeSet<OsString>,
+/// Paths are relative to the project.
+struct WriteBack<'a> {
+    scope: &'a Scope,
+    before: &'a Inventory,
+    archive: Option<Archive>,
+    /// The copy of each file that differs from the project's.
+    staged: BTreeMap<PathBuf, (PathBuf, Option<Stamp>)>,
+    /// What is left alone because of another program.
+    skipped: BTreeSet<PathBuf>,
 }
 
-impl WriteBack {
-    pub(super) fn new(project: &Path, upper: PathBuf, private: Vec<PathBuf>) -> Self {
-        Self { project: project.to_owned(), upper, private, since: SystemTime::now() }
-    }
-
-    /// The overlay must still be mounted. A folder comes before its contents.
-    pub(super) fn changes(&self) -> io::Result<Vec<Change>> {
-        let mut changes = Vec::new();
-        disk::walk(&self.upper, Access::Forced, &mut |path, metadata| {
-            let seen = disk::join(&self.project, path);
-            // Anything else is a socket, or the mark of a deleted file.
-            let has_content = metadata.is_dir() || metadata.is_file() || metadata.is_symlink();
-            if !has_content || self.is_private(&seen) {
-                return Ok(());
-            }
-            let entries = match metadata.is_dir() {
-                true => fs::read_dir(seen)?
-                    .map(|entry| Ok(entry?.file_name()))
-                    .collect::<io::Result<_>>()?,
-                false => BTreeSet::new(),
-            };
-            changes.push(Change { path: path.to_owned(), metadata: metadata.clone(), entries });
-            Ok(())
-        })?;
-        Ok(changes)
-    }
-
-    /// The overlay must be unmounted.
-    pub(super) fn apply(&self, changes: &[Change]) -> io::Result<()> {
-        let mut skipped: Vec<&Path> = Vec::new();
-        for change in changes {
-            let is_skipped = skipped.iter().any(|folder| change.path.starts_with(folder));
-            if !is_skipped && !self.apply_one(change).map_err(disk::at(&change.path))? {
-                messages::warn(&format!(
-                    "Another program changed {} during the check, so the version of your commands was dropped.",
-                    change.path.display()
-                ));
-                skipped.push(&change.path);
+impl WriteBack<'_> {
+    fn stage(&mut self, upper: &Path, changes: &Changes) -> io::Result<()> {
+        for (path, _) in changes.written.iter().filter(|(_, metadata)| !metadata.is_dir()) {
+            let source = upper.join(path);
+            if !self.target(path).is_some_and(|target| disk::is_equal(&source, &target)) {
+                let copy = self.archive_path(STAGED, path)?;
+                let copied = disk::copy(&source, &copy, Access::Forced);
+                let stamp = Stamp::at(&copy).map(Stamp::without_ctime);
+                self.staged.insert(path.clone(), (copy, stamp));
+                copied?;
             }
         }
         Ok(())
     }
 
-    /// Returns false if another program's file is in the way.
-    fn apply_one(&self, Change { path, metadata, entries }: &Change) -> io::Result<bool> {
-        let target = disk::join(&self.project, path);
-        match fs::symlink_metadata(&target) {
-            Ok(present) if present.is_dir() && metadata.is_dir() => {
-                for entry in fs::read_dir(&target)? {
-                    let entry = entry?;
-                    if !entries.contains(&entry.file_name()) {
-                        self.remove_unchanged(&entry.path())?;
-                    }
-                }
-                return Ok(true);
+    fn apply(&mut self, changes: &Changes) -> io::Result<()> {
+        self.skipped = self.files_in_use(&self.staged.keys().chain(&changes.removed).collect());
+        let mut additions = Vec::new();
+        let mut replacements = Vec::new();
+        // A file that becomes a folder, or the reverse, must make room first.
+        let mut late_additions = Vec::new();
+        for entry @ (path, _) in &changes.written {
+            if path.ancestors().any(|path| changes.removed.contains(path)) {
+                late_additions.push(entry);
+            } else if self.before.get(path).is_some() {
+                replacements.push(entry);
+            } else {
+                additions.push(entry);
             }
-            Ok(present) if present.is_dir() || metadata.is_dir() => {
-                let is_gone = self.remove_unchanged(&target)?;
-                if !is_gone {
-                    return Ok(false);
-                }
-            }
-            Ok(present) if self.has_changed(&present) => return Ok(false),
-            _ => {}
         }
+        for (path, metadata) in additions {
+            self.try_change(path, |this, target| this.add(path, target, metadata))?;
+        }
+        for (path, metadata) in replacements {
+            self.try_change(path, |this, target| this.replace(path, target, metadata))?;
+        }
+        for path in changes.removed.iter().rev() {
+            self.try_change(path, |this, target| this.remove(path, target))?;
+        }
+        for (path, metadata) in late_additions {
+            self.try_change(path, |this, target| this.add(path, target, metadata))?;
+        }
+        Ok(())
+    }
 
-        if metadata.is_dir() {
-            fs::create_dir(&target)?;
-            disk::set_metadata(&target, metadata);
-            disk::grant(&target, metadata, 0o700);
-            return Ok(true);
+    /// `change` returns false if another program is in its way.
+    fn try_change(
+        &mut self,
+        path: &Path,
+        change: impl FnOnce(&mut Self, &Path) -> io::Result<bool>,
+    ) -> io::Result<()> {
+        let target = self.target(path).filter(|_| !self.skipped.contains(path));
+        match target.map_or(Ok(false), |target| change(self, &target)) {
+            Ok(true) => return Ok(()),
+            Ok(false) => {}
+            Err(error)
+                if matches!(error.kind(), ErrorKind::AlreadyExists | ErrorKind::NotFound) => {}
+            Err(error) => return Err(disk::at(path)(error)),
         }
-        // A rename, so that a full disk leaves the old version whole.
-        let staged = target.with_file_name(format!(".locklab-{:016x}", rand::random::<u64>()));
-        disk::copy(&self.upper.join(path), &staged, Access::Forced)
-            .and_then(|()| fs::rename(&staged, &target))
-            .inspect_err(|_| drop(fs::remove_file(&staged)))?;
+        self.skipped.insert(path.to_owned());
+        Ok(())
+    }
+
+    fn add(&self, path: &Path, target: &Path, metadata: &Metadata) -> io::Result<bool> {
+        if let Some((copy, _)) = self.staged.get(path) {
+            archive::rename_new(copy, target)?;
+        } else if metadata.is_dir() && !target.is_dir() {
+            fs::create_dir(target)?;
+            disk::set_metadata(target, metadata);
+            disk::grant(target, metadata, 0o700);
+        }
         Ok(true)
     }
 
-    /// Returns whether nothing is left at this path.
-    fn remove_unchanged(&self, root: &Path) -> io::Result<bool> {
-        let mut unchanged = Vec::new();
-        disk::walk(root, Access::AsIs, &mut |path, metadata| {
-            let path = disk::join(root, path);
-            if !self.is_private(&path) && !self.has_changed(metadata) {
-                unchanged.push(path);
+    fn replace(&mut self, path: &Path, target: &Path, metadata: &Metadata) -> io::Result<bool> {
+        let Some((copy, _)) = self.staged.get(path).cloned() else {
+            // The contents are equal, but there may have been a `chmod` or a `touch`.
+            let is_due = self.before.get(path).is_some_and(|old| match old.is_folder {
+                true => old.mode != metadata.mode(),
+                false => Stamp::at(target) == Some(old),
+            });
+            if is_due {
+                disk::set_metadata(target, metadata);
             }
-            Ok(())
-        })?;
-        for path in unchanged.iter().rev() {
-            // This fails, as it should, for a folder that has kept something.
-            fs::remove_file(path).or_else(|_| fs::remove_dir(path)).ok();
+            return Ok(true);
+        };
+        let original = self.archive_path(ORIGINAL, path)?;
+        if !self.is_unused(path, target) {
+            return Ok(false);
         }
-        Ok(fs::symlink_metadata(root).is_err())
+        archive::exchange(&copy, target)?;
+        // Another program may have opened it in the last moment.
+        if !self.is_unused(path, &copy) {
+            return archive::exchange(&copy, target).map(|()| false);
+        }
+        archive::rename_new(&copy, &original).map(|()| true)
     }
 
-    fn is_private(&self, path: &Path) -> bool {
-        self.private.iter().any(|folder| path.starts_with(folder))
+    fn remove(&mut self, path: &Path, target: &Path) -> io::Result<bool> {
+        if self.before.get(path).is_some_and(|old| old.is_folder) {
+            // This fails, as it should, for a folder that has kept something.
+            fs::remove_dir(target).ok();
+            return Ok(true);
+        }
+        let original = self.archive_path(ORIGINAL, path)?;
+        if !self.is_unused(path, target) {
+            return Ok(false);
+        }
+        archive::rename_new(target, &original)?;
+        if !self.is_unused(path, &original) {
+            return archive::rename_new(&original, target).map(|()| false);
+        }
+        Ok(true)
     }
 
-    fn has_changed(&self, metadata: &Metadata) -> bool {
-        let changed_at =
-            Duration::new(metadata.ctime().max(0) as u64, metadata.ctime_nsec() as u32);
-        SystemTime::UNIX_EPOCH + changed_at > self.since
+    /// Whether `location` has the file that was at `path`, unchanged and closed.
+    fn is_unused(&self, path: &Path, location: &Path) -> bool {
+        !may_be_open(location)
+            && Stamp::at(location).map(Stamp::without_ctime)
+                == self.before.get(path).map(Stamp::without_ctime)
     }
+
+    /// The paths in whose group another program has changed a file, or has one open.
+    fn files_in_use(&self, paths: &BTreeSet<&PathBuf>) -> BTreeSet<PathBuf> {
+        let mut files = BTreeSet::from_iter(paths.iter().copied().cloned());
+        files.retain(|path| self.before.get(path).is_none_or(|old| !old.is_folder));
+        for folder in BTreeSet::from_iter(paths.iter().filter_map(|path| path.parent())) {
+            let present = inventory::read_folder(self.scope, folder).into_iter();
+            let present = present.map(|(name, stamp)| (folder.join(name), stamp));
+            let entries = present.chain(self.before.children(folder));
+            files.extend(entries.filter(|(_, stamp)| !stamp.is_folder).map(|(path, _)| path));
+        }
+        let mut groups: BTreeMap<PathBuf, Vec<&PathBuf>> = BTreeMap::new();
+        for file in &files {
+            groups.entry(main_file(file, &files)).or_default().push(file);
+        }
+        let is_in_use = |path: &&PathBuf| {
+            self.target(path).is_some_and(|target| {
+                Stamp::at(&target) != self.before.get(path) || may_be_open(&target)
+            })
+        };
+        groups
+            .into_values()
+            .filter(|group| {
+                group.iter().any(|it| paths.contains(it)) && group.iter().any(is_in_use)
+            })
+            .flatten()
+            .filter(|path| paths.contains(path))
+            .cloned()
+            .collect()
+    }
+
+    /// `None` unless its parents are real folders. A link could lead anywhere.
+    fn target(&self, path: &Path) -> Option<PathBuf> {
+        let project = &self.scope.project;
+        let is_folder =
+            |parent| Stamp::at(&disk::join(project, parent)).is_some_and(|it| it.is_folder);
+        path.ancestors().skip(1).all(is_folder).then(|| project.join(path))
+    }
+
+    fn archive_path(&mut self, folder: &str, path: &Path) -> io::Result<PathBuf> {
+        let archive = match self.archive.take() {
+            Some(archive) => archive,
+            None => Archive::create(&self.scope.project).or_else(|error| match error.kind() {
+                ErrorKind::PermissionDenied => Archive::create(&self.scope.state),
+                _ => Err(error),
+            })?,
+        };
+        self.archive.insert(archive).prepare(&Path::new(folder).join(path))
+    }
+
+    fn finish(self) {
+        // The upper layer still has these. After an exchange, the path has an original instead.
+        for (copy, stamp) in self.staged.values() {
+            if Stamp::at(copy).map(Stamp::without_ctime) == *stamp {
+                fs::remove_file(copy).ok();
+            }
+        }
+        if !self.skipped.is_empty() {
+            messages::warn(&messages::left_alone(&self.skipped));
+        }
+        let archive = self.archive.map(|archive| archive.path.clone());
+        if let Some(archive) = archive.filter(|archive| archive.exists()) {
+            messages::warn(&messages::archived(&archive));
+        }
+    }
+}
+
+/// The shortest of `files` whose name this one extends, as `db-wal` extends `db`. Such a group is
+/// consistent only as a whole.
+fn main_file(file: &Path, files: &BTreeSet<PathBuf>) -> PathBuf {
+    let name = file.file_name().unwrap_or_default().as_bytes();
+    (1..name.len())
+        .filter(|&end| name[end].is_ascii_punctuation())
+        .map(|end| file.with_file_name(OsStr::from_bytes(&name[..end])))
+        .find(|prefix| files.contains(prefix))
+        .unwrap_or_else(|| file.to_owned())
 }

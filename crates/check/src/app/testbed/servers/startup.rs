@@ -199,11 +199,12 @@ impl<'a> Testbed<'a> {
         let owned =
             || self.context.external.as_ref().map(|it| it.guard.owned()).unwrap_or_default();
         let before = owned();
-        if let Some(at) = self.setup_addresses {
-            self.commands.run_setup(at, self.context).await?;
-        }
+        let result = match self.setup_addresses {
+            Some(at) => self.commands.run_setup(at, self.context).await,
+            None => Ok(()),
+        };
         self.commands.environment.login.created = &owned() - &before;
-        self.context.files.borrow_mut().end_setup()
+        self.context.files.borrow_mut().end_setup(result)
     }
 
     async fn save_seed(&mut self, cache: Option<&SeedCache>) -> Fallible<()> {
