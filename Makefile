@@ -1,6 +1,6 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all dashboards dashboards-down servers binary build test-build test test-slow test-current test-all \
-  test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases test-client-cases test-kind-cases test-other-cases case record-case \
+  test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases test-client-cases test-kind-cases test-other-cases test-files case record-case \
   test-current-cases test-nemesis test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
@@ -192,7 +192,7 @@ servers: install-servers
 test-checkers: test-check test-check-app
 
 # Several parts, so that each takes less than the 40 minutes of scripts/deadline.
-EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-other-cases
+EXHAUSTIVE := test-variants test-check test-check-app test-cases test-client-cases test-kind-cases test-other-cases test-files
 
 HOST := $(shell rustc --print host-tuple 2>/dev/null | tr a-z.- A-Z__)
 # The timeout keeps a test binary from hanging forever.
@@ -235,7 +235,7 @@ test-client-cases:
 	@scripts/test-stage $@
 test-kind-cases:
 	@scripts/test-stage $@
-test-other-cases:
+test-other-cases test-files:
 	@scripts/test-stage $@
 
 case record-case: install-backends install-check install-examples test-build

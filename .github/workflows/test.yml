@@ -69,7 +69,7 @@ jobs:
       fail-fast: false
       matrix:
         stage:
-          [test-check, test-client-cases, test-kind-cases, test-other-cases, test-current-cases,
+          [test-check, test-client-cases, test-kind-cases, test-other-cases, test-files, test-current-cases,
            test-packages, test-sql-parser, fuzz, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     timeout-minutes: 60

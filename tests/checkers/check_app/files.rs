@@ -175,3 +175,19 @@ async fn a_file_that_is_moved_into_a_folder_is_saved() {
 async fn a_restore_follows_no_link_in_a_parent() {
     scenario("linked_parent").await;
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn random_edits_survive() {
+    script("survival.py 0 10").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn exhaustive_random_edits_survive() {
+    for first in (10..400).step_by(30) {
+        script(&format!("survival.py {first} 30")).await;
+    }
+}
