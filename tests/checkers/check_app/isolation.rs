@@ -12,6 +12,7 @@ use nix::unistd::{User, geteuid};
 use crate::support::{
     binary::locklab,
     check_app_command::{check_app, run, shell},
+    temp_project::TempProject,
 };
 
 /// Tries a port and a socket, says which of them it reached, and fails.
@@ -61,6 +62,36 @@ async fn commands_reach_only_the_ports_that_are_allowed() {
         let (_, output) = run(command).await;
         assert!(output.contains(expected), "{flags}: {output}");
         listener.accept().unwrap();
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_single_command_gets_the_isolation_that_its_file_requires() {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = listener.local_addr().unwrap().port();
+    let project = TempProject::new(&[("probe.py", PROBE)]);
+    let _socket = UnixListener::bind(project.path().join("real")).unwrap();
+    let closed = "AF_INET refused AF_UNIX refused";
+    let allowed = "AF_INET reached AF_UNIX refused";
+    let open = "AF_INET reached AF_UNIX reached";
+    for (start, flags, expected) in [
+        (&b"isolate = true"[..], "", allowed),
+        (b"isolate = true", "--no-isolate", open),
+        (b"", "", open),
+        (b"", "--isolate", closed),
+        (b"unknown = 1\nstrict = 1\nserve = 'a\nisolate = true", "", allowed),
+        (b"# caf\xe9\nisolate = true", "", allowed),
+        (b"serve = '''a\nisolate = true", "", closed),
+        (b"[operations.a]\nrun = 'a'\nisolate = true", "", closed),
+        (b"unknown = 1\n# isolate = true\nisolate = false", "", open),
+    ] {
+        let file = [start, format!("\nallow-ports = [\n{port},\n]").as_bytes()].concat();
+        fs::write(project.path().join("locklab.toml"), file).unwrap();
+        let flags = format!("{flags} --db redis --setup 'python3 probe.py {port} real' -- true");
+        let (_, output) = project.check(&flags).await;
+        assert!(output.contains(expected), "{} {flags}: {output}", start.escape_ascii());
     }
 }
 

@@ -34,7 +34,8 @@ pub(crate) enum Framework {
 /// With --record, the operations are the requests that you make in a browser, or that COMMAND
 /// makes. Otherwise, COMMAND is the operation, such as a purchase, and exits with 0 only if it
 /// succeeded. Without either, Locklab checks every pair of the operations in locklab.toml, which
-/// --init writes. A flag replaces that file's value, or adds to its list.
+/// --init writes. A flag replaces that file's value, or adds to its list. If COMMAND is the
+/// operation, only `isolate = true` and its `allow-ports` apply from that file.
 ///
 /// Your commands must connect to the servers in DATABASE_URL and REDIS_URL, and send outside calls
 /// to STUB_URL and mail to STUB_SMTP_PORT. They also get PORT, APP_URL and BUYER (1 or 2). A COMMAND
@@ -218,6 +219,13 @@ pub struct CheckAppArgs {
     /// uses your application at $APP_URL
     #[arg(last = true, requires = "source", value_hint = ValueHint::CommandName)]
     pub(crate) command: Vec<OsString>,
+}
+
+impl CheckAppArgs {
+    /// Whether COMMAND is the operation, and not the client of a recording.
+    pub(crate) fn is_single_command(&self) -> bool {
+        !self.command.is_empty() && !self.record
+    }
 }
 
 /// The flags on the command line. Unlike their defaults, these override `locklab.toml`.

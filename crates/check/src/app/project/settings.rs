@@ -94,7 +94,7 @@ pub struct Project {
 }
 
 impl Project {
-    /// Reads `locklab.toml`, unless `args` has a command.
+    /// Reads `locklab.toml`. A single command takes only its isolation from that file.
     ///
     /// # Errors
     /// The file is missing or invalid, or does not fit the flags. The text says how, for the user.
@@ -246,9 +246,12 @@ struct Sources {
 
 fn sources(args: &CheckAppArgs, secrets: &Secrets) -> Result<Sources, String> {
     let command = Some(args.command.clone()).filter(|words| !words.is_empty());
-    let read = if command.is_some() && !args.record { None } else { toml_file::read()? };
+    let read = if args.is_single_command() { None } else { toml_file::read()? };
     let has_file = read.is_some();
-    let (file, mut operations) = read.unwrap_or_default();
+    let (mut file, mut operations) = read.unwrap_or_default();
+    if args.is_single_command() {
+        file = toml_file::read_isolation();
+    }
     if args.record || operations.is_empty() && file.record.is_some() {
         if !has_file && args.setup.is_none() && args.db.is_sql() {
             return Err(format!(

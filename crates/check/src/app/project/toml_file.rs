@@ -15,7 +15,7 @@ use serde::{
 };
 use toml::{
     Spanned,
-    de::{DeString, DeTable, DeValue},
+    de::{DeString, DeTable, DeValue, ValueDeserializer},
 };
 
 use crate::app::{
@@ -27,7 +27,7 @@ use crate::app::{
         request_body,
         request_template::{Body, Placeholders, RequestTemplate},
         stub_reply::{StubReply, has_partial_wildcard},
-        toml_text,
+        text_file, toml_text,
     },
 };
 
@@ -92,6 +92,24 @@ struct Mistake(Range<usize>, String);
 /// The file in the working directory, if there is one, and its operations in its own order.
 pub(super) fn read() -> Result<Option<(ProjectFile, Vec<Operation>)>, String> {
     toml_text::read(NAME)?.map(|text| parse(&text)).transpose()
+}
+
+/// What a single command takes from the file: `isolate = true`, and its allowed ports.
+pub(super) fn read_isolation() -> ProjectFile {
+    let file = read().map_or_else(|_| recover_isolation(), |file| file.unwrap_or_default().0);
+    let allow_ports = if file.isolate == Some(true) { file.allow_ports } else { Vec::new() };
+    ProjectFile { isolate: file.isolate, allow_ports, ..ProjectFile::default() }
+}
+
+/// A mistake elsewhere in the file must not turn isolation off.
+fn recover_isolation() -> ProjectFile {
+    let text = toml_text::read(NAME).ok().flatten().unwrap_or_else(|| text_file::read(NAME));
+    // Line by line, because an unclosed quote or bracket swallows the keys after it.
+    let mut lines = text.lines().map(|line| DeTable::parse_recoverable(line.trim()).0.into_inner());
+    let isolate = lines.find_map(|line| line.get("isolate")?.get_ref().as_bool().filter(|it| *it));
+    let ports = DeTable::parse_recoverable(&text).0.into_inner().remove("allow-ports");
+    let ports = ports.and_then(|ports| Vec::deserialize(ValueDeserializer::from(ports)).ok());
+    ProjectFile { isolate, allow_ports: ports.unwrap_or_default(), ..ProjectFile::default() }
 }
 
 fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
