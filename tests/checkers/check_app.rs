@@ -33,6 +33,7 @@ mod symptoms;
 mod transparency;
 #[cfg(target_os = "linux")]
 mod unisolated;
+mod unused_options;
 
 use std::fs;
 

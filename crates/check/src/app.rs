@@ -48,6 +48,13 @@ use self::{
     stages::with_outside_servers,
     testbed::isolation::{self, failure::Failure},
 };
+#[doc(hidden)]
+pub use self::{
+    project::unused_options::unused_option_notices,
+    proxy::fuzzing,
+    testbed::environment::{is_ci, server_warning},
+    waits::missed_limit,
+};
 pub use self::{
     project::{
         cli_flags::CheckAppArgs, example::write_example, init::write_project_file,
@@ -56,12 +63,6 @@ pub use self::{
     report::document::AppReport,
     stages::Listener,
     testbed::environment::dotenv_warning,
-};
-#[doc(hidden)]
-pub use self::{
-    proxy::fuzzing,
-    testbed::environment::{is_ci, server_warning},
-    waits::missed_limit,
 };
 use crate::engine::inconclusive::Inconclusive;
 

@@ -88,6 +88,7 @@ pub fn run<'a>(
     Box::pin(async move {
         let (args, output) = check_command::parse::<CheckAppArgs>(matches)?;
         if let Some(text) = app::write_example(&args).or_else(|| app::write_project_file(&args)) {
+            print_unused_options(&args, None);
             return check_command::print_example(text);
         }
         let ci = CiOutput::start(NAME, matches)?;
@@ -95,6 +96,7 @@ pub fn run<'a>(
             Ok(project) => project,
             Err(error) => return ci.finish(Err(ScenarioError::Usage(error))),
         };
+        print_unused_options(&args, Some(&project));
         if let Some(warning) = app::server_warning(&project) {
             writeln!(io::stderr(), "locklab: warning: {warning}").ok();
         }
@@ -120,6 +122,13 @@ pub fn run<'a>(
         let report = report.inspect_ok(|it| ci.record(it.cases())).map_ok(AppDocument);
         ci.finish(print_report_with(config, &output, report, render, Report::met).await)
     })
+}
+
+/// Also with `--quiet`, because a pass may cover less than the user has asked for.
+fn print_unused_options(args: &CheckAppArgs, project: Option<&Project>) {
+    for notice in app::unused_option_notices(args, project) {
+        writeln!(io::stderr(), "locklab: {notice}").ok();
+    }
 }
 
 /// Prints a finding as soon as it is known, and the rest of the report after it.

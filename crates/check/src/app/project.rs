@@ -22,3 +22,4 @@ pub(crate) mod stub_reply;
 pub(crate) mod text_file;
 pub(crate) mod toml_file;
 mod toml_text;
+pub(crate) mod unused_options;

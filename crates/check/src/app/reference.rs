@@ -93,7 +93,7 @@ fn project_key(name: &str) -> &'static str {
             "The command that creates the tables and the seed, as `--setup`. It is required."
         }
         "setup-inputs" => {
-            "A list of glob patterns. Locklab reuses the seed until one of these files changes. It does not with `files` or `--db-server`, or for a recording without `--record-port`."
+            "A list of glob patterns. Locklab reuses the seed until one of these files changes. It does not with `files`, `--db redis` or `--db-server`, or for a recording without `--record-port`."
         }
         "serve" => "The command that runs your application, as `--serve`.",
         "worker" => "The command that runs your queue's worker, as `--worker`.",

@@ -25,7 +25,7 @@ use crate::app::{
         secrets::{Secrets, index::Priority},
         server_url::ServerUrl,
         stub_reply::StubReply,
-        toml_file::{self, NAME, ProjectFile},
+        toml_file::{self, FileSummary, NAME, ProjectFile},
     },
     waits,
 };
@@ -91,6 +91,9 @@ pub struct Project {
     pub(crate) shard: Shard,
     pub(crate) patience: Duration,
     pub(crate) runs_file: Option<PathBuf>,
+    pub(super) file: FileSummary,
+    /// Whether `files` has limited `--jobs auto` to one job.
+    pub(super) has_capped_jobs: bool,
 }
 
 impl Project {
@@ -122,10 +125,9 @@ impl Project {
             ));
         }
         let files = [&file.files[..], &args.files].concat();
-        let jobs = match file.jobs.filter(|_| !args.given.has("jobs")).unwrap_or(args.jobs) {
-            Jobs::Auto if !files.is_empty() => 1,
-            jobs => jobs.count(),
-        };
+        let jobs = file.jobs.filter(|_| !args.given.has("jobs")).unwrap_or(args.jobs);
+        let has_capped_jobs = jobs == Jobs::Auto && !files.is_empty();
+        let jobs = if has_capped_jobs { 1 } else { jobs.count() };
         if recording.is_some() && serve.is_none() {
             return Err(format!(
                 "a recording needs the command that runs your application on $PORT. Pass --serve, or add `serve` to {NAME}"
@@ -205,6 +207,8 @@ impl Project {
             shard: args.shard.unwrap_or(Shard::WHOLE),
             patience: args.patience,
             runs_file: args.save_runs.clone(),
+            file: file.summary,
+            has_capped_jobs,
         })
     }
 
@@ -225,6 +229,19 @@ impl Project {
     #[must_use]
     pub fn is_recorded_by_hand(&self) -> bool {
         self.recording.as_ref().is_some_and(|recording| recording.client.is_none())
+    }
+
+    /// What rules out a cached seed. A seed lacks the user's server, the folders of `files`, and the
+    /// address of a recording, which a setup may store.
+    pub(crate) fn seed_cache_obstacle(&self) -> Option<&'static str> {
+        let has_random_port = self.recording.as_ref().is_some_and(|it| it.port.is_none());
+        let obstacles = [
+            (!self.db.is_sql(), "without an SQL database"),
+            (self.db_server.is_some(), "with --db-server or LOCKLAB_DB_SERVER"),
+            (!self.files.is_empty(), "with `files`"),
+            (has_random_port, "in a recording without --record-port"),
+        ];
+        obstacles.into_iter().find_map(|(applies, obstacle)| applies.then_some(obstacle))
     }
 
     pub(crate) fn accepted_entry(&self, finding: &Fingerprint) -> Option<&AcceptedEntry> {

@@ -1,8 +1,13 @@
 //! Reads `locklab.toml`.
 
 use std::{
-    collections::BTreeMap, fmt::Display, net::SocketAddr, num::NonZeroU16, ops::Range,
-    path::PathBuf, str::FromStr,
+    collections::{BTreeMap, BTreeSet},
+    fmt::Display,
+    net::SocketAddr,
+    num::NonZeroU16,
+    ops::Range,
+    path::PathBuf,
+    str::FromStr,
 };
 
 use hyper::{
@@ -53,6 +58,20 @@ pub(crate) struct ProjectFile {
     pub isolate: Option<bool>,
     pub allow_ports: Vec<NonZeroU16>,
     operations: BTreeMap<Spanned<String>, OperationTable>,
+    #[serde(skip)]
+    pub summary: FileSummary,
+}
+
+/// What the notices about unused options need to know of the file.
+#[derive(Debug, Default)]
+pub(crate) struct FileSummary {
+    /// The top-level keys, unless they are `false` or an empty list.
+    pub keys: BTreeSet<String>,
+    /// The same for all operations.
+    pub operation_keys: BTreeSet<String>,
+    pub lacks_isolate: bool,
+    /// Why it is invalid, which does not stop a single command.
+    pub error: Option<String>,
 }
 
 #[derive(Default, Deserialize)]
@@ -96,20 +115,31 @@ pub(super) fn read() -> Result<Option<(ProjectFile, Vec<Operation>)>, String> {
 
 /// What a single command takes from the file: `isolate = true`, and its allowed ports.
 pub(super) fn read_isolation() -> ProjectFile {
-    let file = read().map_or_else(|_| recover_isolation(), |file| file.unwrap_or_default().0);
+    let file = read().map_or_else(recover_isolation, |file| file.unwrap_or_default().0);
     let allow_ports = if file.isolate == Some(true) { file.allow_ports } else { Vec::new() };
-    ProjectFile { isolate: file.isolate, allow_ports, ..ProjectFile::default() }
+    ProjectFile {
+        isolate: file.isolate,
+        allow_ports,
+        summary: file.summary,
+        ..ProjectFile::default()
+    }
 }
 
 /// A mistake elsewhere in the file must not turn isolation off.
-fn recover_isolation() -> ProjectFile {
+fn recover_isolation(error: String) -> ProjectFile {
     let text = toml_text::read(NAME).ok().flatten().unwrap_or_else(|| text_file::read(NAME));
     // Line by line, because an unclosed quote or bracket swallows the keys after it.
     let mut lines = text.lines().map(|line| DeTable::parse_recoverable(line.trim()).0.into_inner());
     let isolate = lines.find_map(|line| line.get("isolate")?.get_ref().as_bool().filter(|it| *it));
     let ports = DeTable::parse_recoverable(&text).0.into_inner().remove("allow-ports");
     let ports = ports.and_then(|ports| Vec::deserialize(ValueDeserializer::from(ports)).ok());
-    ProjectFile { isolate, allow_ports: ports.unwrap_or_default(), ..ProjectFile::default() }
+    let allow_ports = ports.unwrap_or_default();
+    let summary = FileSummary {
+        lacks_isolate: isolate.is_none(),
+        error: Some(error),
+        ..FileSummary::default()
+    };
+    ProjectFile { isolate, allow_ports, summary, ..ProjectFile::default() }
 }
 
 fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
@@ -118,6 +148,13 @@ fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
         toml_text::parse(NAME, text).map_err(|error| misplaced_key(text).map_or(error, locate))?;
     let tree =
         DeValue::Table(DeTable::parse(text).map_err(|error| error.to_string())?.into_inner());
+    let nodes = tree.get("operations").and_then(|it| it.get_ref().as_table()).into_iter().flatten();
+    file.summary = FileSummary {
+        keys: set_keys(&tree),
+        operation_keys: nodes.flat_map(|(_, table)| set_keys(table.get_ref())).collect(),
+        lacks_isolate: file.isolate.is_none(),
+        error: None,
+    };
     let mut tables: Vec<_> = std::mem::take(&mut file.operations).into_iter().collect();
     tables.sort_by_key(|(name, _)| name.span().start);
 
@@ -126,6 +163,14 @@ fn parse(text: &str) -> Result<(ProjectFile, Vec<Operation>), String> {
         operation(name, table, body).map_err(locate)
     });
     Ok((file, operations.collect::<Result<_, _>>()?))
+}
+
+fn set_keys(table: &DeValue<'_>) -> BTreeSet<String> {
+    let is_set = |value: &DeValue<'_>| {
+        value.as_bool() != Some(false) && value.as_array().is_none_or(|list| !list.is_empty())
+    };
+    let entries = table.as_table().into_iter().flatten();
+    entries.filter(|(_, it)| is_set(it.get_ref())).map(|(key, _)| key.to_string()).collect()
 }
 
 /// A key of the project that TOML takes for one of an operation, because it follows that table.

@@ -89,15 +89,10 @@ impl Seed {
 }
 
 impl SeedCache {
-    /// `None` if the project has no `setup-inputs`, or the user has no cache. A seed also lacks the
-    /// user's server, the folders of `files`, and the address of a recording, which a setup may store.
+    /// `None` if the project has no `setup-inputs` or cannot use them, or the user has no cache.
     pub(crate) fn of(project: &Project) -> Fallible<Option<Self>> {
         let cache = environment::cache_folder().filter(|_| {
-            !project.setup_inputs.is_empty()
-                && project.db.is_sql()
-                && project.db_server.is_none()
-                && project.files.is_empty()
-                && project.recording.as_ref().is_none_or(|recording| recording.port.is_some())
+            !project.setup_inputs.is_empty() && project.seed_cache_obstacle().is_none()
         });
         let Some((cache, version)) = cache.zip(server::installed_version(project.db.dialect()))
         else {

@@ -1,0 +1,102 @@
+//! Each flag and key has its effect, or a notice says that it has none.
+
+use std::collections::BTreeSet;
+
+use crate::support::{
+    binary::{self, text},
+    temp_project::TempProject,
+};
+
+/// These have their effect, or are rejected, in every check. A single command reports its unused keys
+/// without a list, as `--init` and `--example` do their flags.
+const ALWAYS_USED: &str = "--example --init --record --record-port --lockstep --files --setup --serve \
+    --worker --db --db-server --isolate --no-isolate --no-hooks --ignore --invariant --stub-reply \
+    --strict --allow --accept --replay --time --shard --patience --json --html --quiet --junit \
+    db setup serve worker files ignore invariants stub-replies allow strict isolate operations \
+    run request headers json form";
+
+const PAY: &str = "[operations.pay]\nrun = 'a'\n[operations.ship]\nrun = 'a'";
+const ALL_KEYS: &str =
+    "operations.a = { run = 'a', prepare = 'a', idempotent = true, success.status = 201 }";
+const INPUTS: &str = "setup-inputs = ['a']\noperations.a.run = 'a'";
+
+/// A file without its `setup`, the flags, and the options that get a notice.
+const CASES: &[(&str, &str, &str)] = &[
+    (PAY, "--idempotent --prepare a --only pay --budget 1 --jobs 2 --details --allow-port 1", ""),
+    (PAY, "--serve a --record", ""),
+    (ALL_KEYS, "--serve a", ""),
+    (ALL_KEYS, "", "success"),
+    (ALL_KEYS, "--serve a --record -- a", "idempotent prepare success"),
+    (ALL_KEYS, "--db redis --idempotent -- a", "operations setup"),
+    ("isolate = false\nfiles = []\nallow-ports = [1]", "--db redis -- a", "allow-ports setup"),
+    ("isolate = true\nallow-ports = [1]", "--db redis --no-isolate -- a", "setup allow-ports"),
+    ("isolate = true\nrecord = 'a'", "--serve a --no-isolate --shard 1/2", ""),
+    ("record = 'a'", "--serve a --idempotent --prepare a --quiet", "--idempotent --prepare"),
+    ("record = 'a'\noperations.a.run = 'a'", "--every-pair", "--every-pair record"),
+    ("record = 'a'\njobs = 'auto'", "--serve a --files a", "jobs"),
+    (PAY, "--no-isolate --allow-port 1", "--allow-port"),
+    (PAY, "--details --json", "--details"),
+    (PAY, "--replay pay,pay/twice --only pay,ship --idempotent", ""),
+    (PAY, "--replay pay,pay/A:00000000.1 --only ship --idempotent", "--only --idempotent"),
+    (PAY, "--replay twice --only pay --budget 1 --jobs 2", "--budget --jobs"),
+    (INPUTS, "--serve a --record --record-port 1", ""),
+    (INPUTS, "--serve a --record", "setup-inputs"),
+    (INPUTS, "--db redis", "setup-inputs"),
+    (INPUTS, "--db-server postgres://a@127.0.0.1:1", "setup-inputs"),
+    (INPUTS, "--files a --jobs auto", "setup-inputs --jobs"),
+];
+
+/// The exit code, standard error, and the options that it calls unused.
+async fn unused(project: &TempProject, flags: &str) -> (Option<i32>, String, String) {
+    let output =
+        binary::output(project.shell(&format!("locklab check-app {flags} </dev/null"))).await;
+    let stderr = text(&output.stderr);
+    let subjects = stderr.lines().filter_map(|line| Some(line.split_once(" no effect")?.0));
+    let names = subjects.flat_map(str::split_whitespace).filter(|it| it.starts_with(['-', '`']));
+    let names = Vec::from_iter(names.map(|name| name.trim_matches(['`', ',']))).join(" ");
+    (output.status.code(), stderr, names)
+}
+
+#[tokio::test]
+async fn a_notice_names_exactly_the_unused_options() {
+    for (file, flags, expected) in CASES {
+        let project = TempProject::new(&[("locklab.toml", &format!("setup = 'a'\n{file}"))]);
+        // A page that cannot be written ends the check before it starts a server.
+        let (_, stderr, names) = unused(&project, &format!("--html . {flags}")).await;
+        assert!(names == *expected && stderr.contains("not a regular file"), "{flags}: {stderr}");
+    }
+    for (flags, expected) in [
+        ("--init --db mysql", ""),
+        ("--init --setup a --no-isolate --junit a", "--setup --no-isolate --junit"),
+        ("--example node --db mysql --strict", "--strict"),
+    ] {
+        let (code, stderr, names) = unused(&TempProject::new(&[]), flags).await;
+        assert!(code == Some(0) && names == expected, "{flags}: {stderr}");
+    }
+}
+
+#[tokio::test]
+async fn every_flag_and_key_is_classified() {
+    let help = text(&binary::run(&["check-app", "--help"]).stdout);
+    let flags = help.lines().filter(|line| line.starts_with("      --"));
+    let mut options =
+        Vec::from_iter(flags.flat_map(|it| it.split_whitespace().take(1)).map(str::to_owned));
+    for file in ["unknown = 1", "operations.a.unknown = 1"] {
+        let (_, error) = TempProject::new(&[("locklab.toml", file)]).check("").await;
+        options.extend(error.split('`').skip(3).step_by(2).map(str::to_owned));
+    }
+    options.push("--every-pair".to_owned());
+    let classified =
+        CASES.iter().map(|case| case.2).chain([ALWAYS_USED]).flat_map(str::split_whitespace);
+    let classified = BTreeSet::from_iter(classified.map(str::to_owned));
+    let rest = &BTreeSet::from_iter(options) ^ &classified;
+    assert!(rest.is_empty(), "add a rule and a case for {rest:?}, or update ALWAYS_USED");
+}
+
+#[tokio::test]
+async fn an_invalid_file_does_not_stop_a_single_command() {
+    let project = TempProject::new(&[("locklab.toml", "isolate = 'true'")]);
+    let (_, output) = project.check("--db redis --setup 'touch ran; false' -- true").await;
+    assert!(output.contains("locklab.toml, line 1") && output.contains("not isolated"), "{output}");
+    assert!(project.path().join("ran").exists());
+}
