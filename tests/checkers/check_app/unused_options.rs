@@ -11,7 +11,7 @@ use crate::support::{
 /// without a list, as `--init` and `--example` do their flags.
 const ALWAYS_USED: &str = "--example --init --record --record-port --lockstep --files --setup --serve \
     --worker --db --db-server --isolate --no-isolate --no-hooks --ignore --invariant --stub-reply \
-    --strict --allow --accept --replay --time --shard --patience --json --html --quiet --junit \
+    --strict --allow --accept --time --shard --patience --json --html --quiet --junit \
     db setup serve worker files ignore invariants stub-replies allow strict isolate operations \
     run request headers json form";
 
@@ -34,6 +34,7 @@ const CASES: &[(&str, &str, &str)] = &[
     ("record = 'a'", "--serve a --idempotent --prepare a --quiet", "--idempotent --prepare"),
     ("record = 'a'\noperations.a.run = 'a'", "--every-pair", "--every-pair record"),
     ("record = 'a'\njobs = 'auto'", "--serve a --files a", "jobs"),
+    ("record = 'a'", "--serve a --replay twice --budget 1", "--replay"),
     (PAY, "--no-isolate --allow-port 1", "--allow-port"),
     (PAY, "--details --json", "--details"),
     (PAY, "--replay pay,pay/twice --only pay,ship --idempotent", ""),

@@ -196,7 +196,7 @@ impl Project {
             accepts_all: args.accept,
             is_filtered: !args.only.is_empty() || args.replay.is_some() || recording.is_some(),
             shows_details: args.details,
-            replay: args.replay.clone(),
+            replay: args.replay.clone().filter(|_| recording.is_none()),
             budget: Budget {
                 schedules: args.budget.into(),
                 covers_single_pauses: !args.given.has("budget"),

@@ -25,7 +25,7 @@ fn rules(args: &CheckAppArgs, project: &Project) -> Vec<String> {
     // Flags and keys, when they have no effect, and how the notice goes on.
     let rules = [
         (
-            "--idempotent --prepare idempotent prepare success",
+            "--idempotent --prepare --replay idempotent prepare success",
             is_recording,
             "in a recording. Check a named operation or a single command instead, without --record",
         ),
