@@ -128,7 +128,7 @@ impl Cli {
             let error = suggestion::add_to_error(error, &command);
             environment::add_env_var_to_error(error, &mut command)
         })?;
-        for flag in scenarios::ignored_flags(&matches) {
+        for flag in scenarios::ignored_flags(&command, &matches) {
             writeln!(io::stderr(), "locklab: {flag}").ok();
         }
         let mut cli =

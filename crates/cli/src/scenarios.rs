@@ -22,6 +22,9 @@ const FAULT_INJECTING: [&str; 5] = ["check", "check-app", "failover", "nemesis",
 /// The scenarios that start whole Locklab servers, which send traces.
 const TRACED: [&str; 2] = ["nemesis", "partition"];
 
+/// The only flags of the configuration that `check-app` uses.
+const PROCESS_FLAGS: [&str; 3] = ["log", "log_format", "workers"];
+
 /// Whether a subcommand is a scenario.
 pub(super) fn is_scenario(name: &str) -> bool {
     !["serve", "healthcheck", "completions", "man"].contains(&name)
@@ -34,7 +37,7 @@ pub(super) fn uses_external_backends(name: &str) -> bool {
 
 /// Warnings for server and tracing flags that have no effect on the scenario. Environment variables
 /// are ignored, since they may be set for other programs.
-pub(super) fn ignored_flags(matches: &ArgMatches) -> Vec<String> {
+pub(super) fn ignored_flags(command: &Command, matches: &ArgMatches) -> Vec<String> {
     let Some((name, own)) = matches.subcommand().filter(|(name, _)| is_scenario(name)) else {
         return Vec::new();
     };
@@ -54,8 +57,15 @@ pub(super) fn ignored_flags(matches: &ArgMatches) -> Vec<String> {
         let mut texts = matches.get_raw(flag).into_iter().flatten();
         is_typed && texts.any(|text| !text.is_empty())
     };
-    let ignored = urls.chain(["embed"]).chain(traces).filter(is_typed);
-    let ignored = ignored.map(|flag| {
+    let ignored = Vec::from_iter(urls.chain(["embed"]).chain(traces).filter(is_typed));
+    let inherited = command.get_arguments().filter(|it| name == "check-app" && it.is_global_set());
+    let inherited = inherited.filter_map(|flag| {
+        let id = flag.get_id().as_str();
+        let is_unused = is_typed(&id) && !ignored.contains(&id) && !PROCESS_FLAGS.contains(&id);
+        let flag = flag.get_long().filter(|_| is_unused)?;
+        Some(format!("--{flag} has no effect, because it configures `locklab serve`"))
+    });
+    let ignored = ignored.iter().copied().map(|flag| {
         let reason = match flag {
             "otlp_endpoint" => "sends no traces",
             _ => "always chooses and starts its own servers",
@@ -67,7 +77,7 @@ pub(super) fn ignored_flags(matches: &ArgMatches) -> Vec<String> {
         && !own.get_flag("ttl_edge");
     let unused =
         "--work has no effect without --ttl-edge, because Locklab kills the lock holder mid-work";
-    ignored.chain(is_unused.then(|| unused.to_owned())).collect()
+    ignored.chain(inherited).chain(is_unused.then(|| unused.to_owned())).collect()
 }
 
 /// A scenario, or a process that a scenario starts. `scenario::run` needs an arm for each variant.
