@@ -102,3 +102,18 @@ async fn an_invalid_file_does_not_stop_a_single_command() {
     assert!(output.contains("locklab.toml, line 1") && output.contains("not isolated"), "{output}");
     assert!(project.path().join("ran").exists());
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_recording_names_an_unmatched_route_and_runs_despite_a_replay() {
+    let file = r#"
+        db = 'redis'
+        serve = 'locklab serve --listen 127.0.0.1:$PORT --history 0'
+        record = 'curl -sX POST "$APP_URL/reset?lock=safe" && curl -s "$APP_URL/purchase?lock=safe"'"#;
+    let project = TempProject::new(&[("locklab.toml", file)]);
+    let flags = "--budget 1 --replay twice --only 'GET /purchase,GET /typo'";
+    let output = project.assert_passes(flags).await;
+    assert!(output.contains("--only 'GET /typo' has no effect"), "{output}");
+    assert!(!output.contains("'GET /purchase' has no effect"), "{output}");
+}

@@ -120,6 +120,14 @@ pub(crate) struct Selected {
     pub(super) row_use: RowUse,
 }
 
+impl Selected {
+    /// Whether this value of `--only` selects it.
+    pub(crate) fn matches(&self, wanted: &str) -> bool {
+        wanted.trim_end_matches(REPEAT_SUFFIX) == self.name.trim_end_matches(REPEAT_SUFFIX)
+            || has_route(&self.request, wanted)
+    }
+}
+
 /// A route, and a hash of the statements before the response.
 pub(super) type Signature = (String, u64);
 
@@ -407,12 +415,7 @@ impl Selection {
             self.selected[index].name = name;
         }
         let count = self.selected.len();
-        self.selected.retain(|Selected { name, request, .. }| {
-            let is_it = |wanted: &String| {
-                wanted.trim_end_matches(REPEAT_SUFFIX) == name.trim_end_matches(REPEAT_SUFFIX)
-            };
-            only.is_empty() || only.iter().any(|wanted| is_it(wanted) || has_route(request, wanted))
-        });
+        self.selected.retain(|it| only.is_empty() || only.iter().any(|wanted| it.matches(wanted)));
         self.summary.filtered += count - self.selected.len();
         if only.is_empty() {
             self.mark_resets();

@@ -61,6 +61,14 @@ impl<'a> Check<'a> {
             return inconclusive(explain_empty(&selection, settings));
         }
 
+        for wanted in &settings.only {
+            if !selection.selected.iter().any(|it| it.matches(wanted)) {
+                context.notify(&format!(
+                    "--only '{wanted}' has no effect, because it matches no recorded request that can be checked."
+                ));
+            }
+        }
+
         if selection.primary_count() == 0 && settings.only.is_empty() {
             selection.summary.failure.get_or_insert_with(|| ONLY_INCIDENTAL.to_owned());
         }
