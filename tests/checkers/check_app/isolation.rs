@@ -83,8 +83,8 @@ async fn a_single_command_gets_the_isolation_that_its_file_requires() {
         (b"", "--isolate", closed),
         (b"unknown = 1\nstrict = 1\nserve = 'a\nisolate = true", "", allowed),
         (b"# caf\xe9\nisolate = true", "", allowed),
-        (b"serve = '''a\nisolate = true", "", closed),
-        (b"[operations.a]\nrun = 'a'\nisolate = true", "", closed),
+        (b"serve = '''a\nisolate\xc2\xa0= true", "", allowed),
+        (b"[operations.a]\nrun = 'a'\nisolate = true", "", allowed),
         (b"unknown = 1\n# isolate = true\nisolate = false", "", open),
     ] {
         let file = [start, format!("\nallow-ports = [\n{port},\n]").as_bytes()].concat();

@@ -128,10 +128,12 @@ pub(super) fn read_isolation() -> ProjectFile {
 /// A mistake elsewhere in the file must not turn isolation off.
 fn recover_isolation(error: String) -> ProjectFile {
     let text = toml_text::read(NAME).ok().flatten().unwrap_or_else(|| text_file::read(NAME));
+    let text = text.replace('\u{a0}', " ");
     // Line by line, because an unclosed quote or bracket swallows the keys after it.
     let mut lines = text.lines().map(|line| DeTable::parse_recoverable(line.trim()).0.into_inner());
     let isolate = lines.find_map(|line| line.get("isolate")?.get_ref().as_bool().filter(|it| *it));
-    let ports = DeTable::parse_recoverable(&text).0.into_inner().remove("allow-ports");
+    let rest = &text[text.find("\nallow-ports").unwrap_or_default()..];
+    let ports = DeTable::parse_recoverable(rest).0.into_inner().remove("allow-ports");
     let ports = ports.and_then(|ports| Vec::deserialize(ValueDeserializer::from(ports)).ok());
     let allow_ports = ports.unwrap_or_default();
     let summary = FileSummary {
