@@ -389,12 +389,13 @@ def silent_mount_error(project: Project) -> None:
 
 def file_added_during_first_attempt(project: Project) -> None:
     """The second attempt does not see it, and must not take that for a removal."""
+    project.shell("echo draft >draft")
     project.start(f"mkdir -p notes; {PAUSE}; rm -r media && {TABLE}")
     project.await_pause()
-    project.shell("touch notes/mine mine")
+    project.shell("touch notes/mine; mv draft mine")
     project.resume()
     project.expect(0)
-    assert Path("notes/mine").exists() and Path("mine").exists()
+    assert Path("notes/mine").exists() and visible_names() == ["media", "mine", "notes"]
 
 
 def swapped_folder(project: Project) -> None:
@@ -459,6 +460,17 @@ def linked_parent(project: Project) -> None:
     project.start(setup, COUNT, "--files=storage/app")
     project.expect(2)
     assert Path("other/app/photo").read_text() == "mine\n"
+
+
+def backup_of_setup(project: Project) -> None:
+    if not project.is_isolated:
+        return
+    project.shell("echo mine >settings")
+    for step in "rm -r media", "touch missing/logo":
+        swap = f"mv settings backup && echo test >settings && {step} && mv backup settings"
+        project.start(f"{swap} && {TABLE}", COUNT, "--files=missing")
+        project.expect(0, "failed halfway")
+        assert Path("settings").read_text() == "mine\n"
 
 
 def main(name: str) -> None:

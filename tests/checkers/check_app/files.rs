@@ -179,6 +179,13 @@ async fn a_restore_follows_no_link_in_a_parent() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn a_setup_that_failed_halfway_gets_its_backup_back() {
+    scenario("backup_of_setup").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn random_edits_survive() {
     script("survival.py 0 10").await;
 }

@@ -21,6 +21,8 @@ mod outcomes;
 mod overlay;
 mod recovery;
 mod rescue;
+#[cfg(target_os = "linux")]
+mod rollback;
 mod scope;
 mod setup;
 mod tree;

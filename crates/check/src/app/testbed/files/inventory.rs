@@ -85,17 +85,16 @@ impl Inventory {
         paths.map(|(path, _)| path).filter(|path| earlier.get(path).is_none()).collect()
     }
 
-    /// Drops the files that had another path in `earlier`.
-    pub(super) fn forget_renamed_files(&mut self, earlier: &Self) {
-        let stamps: HashSet<Stamp> = earlier.iter().map(|(_, it)| it.without_ctime()).collect();
-        for (folder, entries) in &mut self.0 {
-            entries.retain(|name, stamp| {
-                let own = stamp.without_ctime();
-                stamp.is_folder
-                    || !stamps.contains(&own)
-                    || earlier.get(&folder.join(name)).map(Stamp::without_ctime) == Some(own)
-            });
-        }
+    /// The old and the new path of each file that has been renamed, if its old folder exists.
+    pub(super) fn renamed_since(&self, earlier: &Self) -> Vec<(PathBuf, PathBuf)> {
+        let is_gone = |(path, stamp): &(PathBuf, Stamp)| {
+            !stamp.is_folder
+                && path.parent().is_some_and(|parent| self.0.contains_key(parent))
+                && self.get(path).is_none_or(|present| present.inode != stamp.inode)
+        };
+        let mut gone: HashMap<Stamp, PathBuf> =
+            earlier.iter().filter(is_gone).map(|(path, it)| (it.without_ctime(), path)).collect();
+        self.iter().filter_map(|(new, it)| Some((gone.remove(&it.without_ctime())?, new))).collect()
     }
 }
 

@@ -3,12 +3,13 @@
 //!
 //! It covers the mounted copies, which go on shielding the user's folders underneath.
 
-use std::{collections::HashSet, env, fs, io, os::unix::fs::MetadataExt, path::PathBuf, rc::Rc};
+use std::{env, fs, io, os::unix::fs::MetadataExt, path::PathBuf, rc::Rc};
 
 use nix::mount::{MntFlags, MsFlags, mount, umount2};
 
 use super::{
     inventory::{ENTRIES_MAX, Inventory},
+    rollback::Rollback,
     scope::Scope,
     upper_layer::{TEMP_FOLDER, UpperLayer},
     write_back,
@@ -25,22 +26,15 @@ impl Overlay {
     /// Fails if the project cannot have an overlay.
     pub(super) fn probe(scope: &Rc<Scope>) -> io::Result<()> {
         volumes(scope)?;
-        UpperLayer::create(scope, HashSet::new())?.probe()
+        UpperLayer::create(scope, Rollback::default())?.probe()
     }
 
-    /// Hides the paths that have appeared since `baseline`, so that a setup can create them again.
+    /// `baseline` is the project before an earlier attempt, which the overlay rolls back.
     pub(super) fn mount(scope: &Rc<Scope>, baseline: Option<&Inventory>) -> io::Result<Self> {
         let volumes = volumes(scope)?;
-        let mut before = Inventory::read(scope, ENTRIES_MAX);
-        let mut hidden = HashSet::new();
-        if let Some(baseline) = baseline {
-            hidden = before.added_since(baseline);
-            // The embedded servers have their files there.
-            hidden.retain(|path| scope.project.join(path).parent() != Some(&env::temp_dir()));
-            // After `mv x x.bak`, repeating the setup must not displace the real backup.
-            before.forget_renamed_files(baseline);
-        }
-        let mut layer = UpperLayer::create(scope, hidden)?;
+        let before = Inventory::read(scope, ENTRIES_MAX);
+        let rollback = baseline.map(|it| Rollback::between(scope, it, &before)).unwrap_or_default();
+        let mut layer = UpperLayer::create(scope, rollback)?;
         layer.mount(&scope.project)?;
         let overlay = Self { scope: Rc::clone(scope), layer, before };
         overlay.enter(&volumes).inspect_err(|_| drop(overlay.detach()))?;
@@ -84,7 +78,7 @@ impl Overlay {
         self.verify()?;
         self.detach()?;
         self.layer.trusts_project = true;
-        Ok(())
+        self.layer.remove_untouched_copies()
     }
 
     /// Applies what the commands have written outside `files`. The overlay must be unmounted.

@@ -2,12 +2,14 @@
 //! deleted from it only if the project has an equal one.
 
 use std::{
-    collections::{BTreeMap, BTreeSet, HashSet},
+    collections::{BTreeMap, BTreeSet},
     fs::{self, File, Metadata},
     io,
     os::unix::fs::{FileTypeExt, MetadataExt},
     path::{Path, PathBuf},
     rc::Rc,
+    thread,
+    time::Duration,
 };
 
 use nix::{
@@ -19,8 +21,9 @@ use rustix::fs::{CWD, FileType, Mode, lgetxattr, mknodat};
 use super::{
     archive::ARCHIVES,
     disk::{self, Access},
-    inventory::Inventory,
+    inventory::{Inventory, Stamp},
     messages,
+    rollback::Rollback,
     scope::Scope,
     workspace,
 };
@@ -49,19 +52,20 @@ pub(super) struct UpperLayer {
     pub root: PathBuf,
     home: PathBuf,
     scope: Rc<Scope>,
-    /// The paths of the project that the commands do not see.
-    hidden: HashSet<PathBuf>,
+    pub rollback: Rollback,
+    /// Those of the renamed files, under their old names.
+    copies: Vec<(PathBuf, Option<Stamp>)>,
     /// False while the overlay covers the project, and after a kill, which may have left half a write-back.
     pub trusts_project: bool,
     _lock: File,
 }
 
 impl UpperLayer {
-    pub(super) fn create(scope: &Rc<Scope>, hidden: HashSet<PathBuf>) -> io::Result<Self> {
+    pub(super) fn create(scope: &Rc<Scope>, rollback: Rollback) -> io::Result<Self> {
         let home = scope.state.join(format!("overlay-{:016x}", rand::random::<u64>()));
         fs::create_dir(&home).map_err(disk::at(&scope.state))?;
         let mut layer = Self::open(scope, home)?;
-        layer.hidden = hidden;
+        layer.rollback = rollback;
         fs::write(layer.home.join(PROJECT), scope.project.as_os_str().as_encoded_bytes())
             .map_err(disk::at(&scope.state))?;
         Ok(layer)
@@ -73,7 +77,8 @@ impl UpperLayer {
             root: home.join(UPPER),
             home,
             scope: Rc::clone(scope),
-            hidden: HashSet::new(),
+            rollback: Rollback::default(),
+            copies: Vec::new(),
             trusts_project: false,
         })
     }
@@ -119,10 +124,10 @@ impl UpperLayer {
         self.home.join("memory")
     }
 
-    fn mount_in_place(&self, target: &Path) -> io::Result<()> {
+    fn mount_in_place(&mut self, target: &Path) -> io::Result<()> {
         let work = self.root.with_file_name(WORK);
         [&self.root, &work].into_iter().try_for_each(fs::create_dir)?;
-        self.create_whiteouts()?;
+        self.roll_back()?;
         let [upper, work] = [&self.root, &work]
             .map(|path| path.to_string_lossy().replace('\\', "\\\\").replace(',', "\\,"));
         // Either way, the upper layer has whole files, which can be copied back.
@@ -132,12 +137,23 @@ impl UpperLayer {
         Ok(mount(Some("overlay"), target, Some("overlay"), MsFlags::empty(), Some(&*options))?)
     }
 
-    fn create_whiteouts(&self) -> io::Result<()> {
-        let parents = self.hidden.iter().flat_map(|path| path.ancestors().skip(1));
+    fn roll_back(&mut self) -> io::Result<()> {
+        let Rollback { hidden, renamed } = &self.rollback;
+        let paths = hidden.iter().chain(renamed.iter().map(|(old, _)| old));
+        let parents = paths.flat_map(|path| path.ancestors().skip(1));
         let folders = BTreeSet::from_iter(parents.chain([Path::new("")]));
         folders.iter().try_for_each(|folder| fs::create_dir_all(self.root.join(folder)))?;
-        for path in &self.hidden {
+        for path in hidden {
             mknodat(CWD, self.root.join(path), FileType::CharacterDevice, HIDING_MODE, 0)?;
+        }
+        for (old, new) in renamed {
+            let copy = self.root.join(old);
+            disk::copy(&self.scope.project.join(new), &copy, Access::AsIs)?;
+            self.copies.push((copy.clone(), Stamp::at(&copy)));
+        }
+        if !renamed.is_empty() {
+            // A change shows in the stamp only after the file system's clock has ticked.
+            thread::sleep(Duration::from_millis(20));
         }
         for folder in folders {
             if let Ok(metadata) = self.scope.project.join(folder).metadata() {
@@ -145,6 +161,11 @@ impl UpperLayer {
             }
         }
         Ok(())
+    }
+
+    pub(super) fn remove_untouched_copies(&self) -> io::Result<()> {
+        let mut untouched = self.copies.iter().filter(|(copy, stamp)| Stamp::at(copy) == *stamp);
+        untouched.try_for_each(|(copy, _)| disk::remove(copy))
     }
 
     /// `before` is the project as it was when the overlay was mounted. Nothing else counts as removed.
@@ -159,10 +180,10 @@ impl UpperLayer {
             let covers_old = if metadata.is_dir() {
                 // A hidden folder is opaque even after a mere `mkdir -p`.
                 old.is_some_and(|old| !old.is_folder)
-                    || is_opaque(&self.root.join(path)) && !self.hidden.contains(path)
+                    || is_opaque(&self.root.join(path)) && !self.rollback.hidden.contains(path)
             } else if metadata.file_type().is_char_device() && metadata.rdev() == 0 {
                 // A rename over a whiteout moves that to the old name.
-                metadata.mode() & HIDING_MODE.bits() == 0 || !self.hidden.contains(path)
+                metadata.mode() & HIDING_MODE.bits() == 0 || !self.rollback.hidden.contains(path)
             } else {
                 has_content(metadata)
             };
