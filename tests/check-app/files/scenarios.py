@@ -451,6 +451,10 @@ def moved_file(project: Project) -> None:
     project.start(f"mv photo media; cp -p logo media; mv media/old media/older; {TABLE}")
     project.expect(0, "media.locklab-copy-1")
     assert sorted(os.listdir("media.locklab-copy-1")) == [".gitignore", "photo"]
+    project.shell("echo scan >../scan; touch -d yesterday ../scan")
+    project.start(f"rm -r media && mkdir media && mv ../scan media && {TABLE}")
+    project.expect(0, "media.locklab-copy-2")
+    assert Path("media.locklab-copy-2/scan").exists()
     project.expect_original()
 
 

@@ -119,11 +119,7 @@ impl MountedFolder {
 
     fn scan_and_rescue(&mut self) -> io::Result<()> {
         let present = self.copy.scan(Retention::HashOnly)?;
-        match self.view {
-            // The real project still has what was moved.
-            View::Overlay => Ok(()),
-            _ => self.moved_files.save(&self.copy.root, &present, &mut self.rescue),
-        }
+        self.moved_files.save(&self.copy.root, &present, &mut self.rescue)
     }
 
     /// Moves away the folder that the setup has created. Another program may have written there too.
@@ -160,9 +156,10 @@ impl Folder for MountedFolder {
 
     fn set_overlaid(&mut self, is_overlaid: bool) -> io::Result<()> {
         if !is_overlaid {
+            let rescued = self.scan_and_rescue();
             self.view = View::Copy;
             self.copy.set_root(&self.workspace.working_copy());
-            return Ok(());
+            return rescued;
         }
         self.view = View::Overlay;
         self.copy.set_root(&self.workspace.folder);

@@ -23,7 +23,7 @@ impl Overlay {
         match *self {}
     }
 
-    pub(super) fn unmount(&mut self) -> io::Result<()> {
+    pub(super) fn unmount(&mut self, _: bool) -> io::Result<()> {
         match *self {}
     }
 

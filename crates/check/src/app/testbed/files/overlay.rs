@@ -74,10 +74,11 @@ impl Overlay {
         env::set_current_dir(&self.scope.project)
     }
 
-    pub(super) fn unmount(&mut self) -> io::Result<()> {
+    /// `is_rescued` says that the folders of `files` have nothing of the user's left.
+    pub(super) fn unmount(&mut self, is_rescued: bool) -> io::Result<()> {
         self.verify()?;
         self.detach()?;
-        self.layer.trusts_project = true;
+        self.layer.may_discard = is_rescued;
         self.layer.remove_untouched_copies()
     }
 

@@ -150,7 +150,7 @@ impl Rescue {
         if self.staging.exists() && fs::remove_dir(&self.staging).is_err() {
             let place = self.move_beside_folder().unwrap_or_else(|_| self.staging.clone());
             messages::warn(&format!(
-                "Files in {} may be yours: they were moved there, or written between runs, or during or after a killed check. They are now in {}. Move back what you need before you run `git clean`.",
+                "Files in {} may be yours: they were moved or unpacked there, or written between runs, or during or after a killed check. They are now in {}. Move back what you need before you run `git clean`.",
                 self.folder.display(),
                 place.display()
             ));

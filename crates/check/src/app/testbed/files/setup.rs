@@ -1,6 +1,6 @@
 //! Puts the layout in place around the setup, and removes the overlay afterwards.
 
-use std::{io, path::PathBuf};
+use std::path::PathBuf;
 
 use super::{Files, attempts::Attempt, messages, outcomes::Task, overlay::Overlay};
 use crate::engine::inconclusive::{Fallible, Inconclusive, inconclusive};
@@ -58,9 +58,11 @@ impl Files {
     /// A second attempt that has not proved itself is not written back.
     pub(super) fn leave_overlay(&mut self) -> Fallible<()> {
         let Some(mut overlay) = self.overlay.take() else { return Ok(()) };
-        let left: io::Result<()> =
-            self.folders.iter_mut().try_for_each(|(_, folder)| folder.set_overlaid(false));
-        let closed = overlay.unmount().and_then(|()| match self.attempt {
+        let mut left = Ok(());
+        for (_, folder) in &mut self.folders {
+            left = left.and(folder.set_overlaid(false));
+        }
+        let closed = overlay.unmount(left.is_ok()).and_then(|()| match self.attempt {
             Attempt::Second(_) => Ok(()),
             _ => overlay.write_back(),
         });

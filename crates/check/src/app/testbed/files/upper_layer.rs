@@ -55,8 +55,9 @@ pub(super) struct UpperLayer {
     pub rollback: Rollback,
     /// Those of the renamed files, under their old names.
     copies: Vec<(PathBuf, Option<Stamp>)>,
-    /// False while the overlay covers the project, and after a kill, which may have left half a write-back.
-    pub trusts_project: bool,
+    /// False until the overlay has ended in order. After a kill, the project may have half a
+    /// write-back, and the folders of `files` a file of the user's.
+    pub may_discard: bool,
     _lock: File,
 }
 
@@ -79,7 +80,7 @@ impl UpperLayer {
             scope: Rc::clone(scope),
             rollback: Rollback::default(),
             copies: Vec::new(),
-            trusts_project: false,
+            may_discard: false,
         })
     }
 
@@ -208,12 +209,12 @@ impl UpperLayer {
 
     /// Leaves only the files that the project lacks, on disk.
     fn prune(&self) -> io::Result<()> {
-        let is_written_back = |path: &Path| {
-            self.trusts_project
-                && disk::is_equal(&self.root.join(path), &self.scope.project.join(path))
+        let is_disposable = |path: &Path| {
+            self.is_scratch(path)
+                || disk::is_equal(&self.root.join(path), &self.scope.project.join(path))
         };
         disk::walk(&self.root, Access::Forced, &mut |path, metadata| {
-            if !has_content(metadata) || self.is_scratch(path) || is_written_back(path) {
+            if !has_content(metadata) || self.may_discard && is_disposable(path) {
                 fs::remove_file(self.root.join(path)).ok();
             }
             Ok(())
