@@ -477,6 +477,24 @@ def backup_of_setup(project: Project) -> None:
         assert Path("settings").read_text() == "mine\n"
 
 
+def absent_folder_without_overlay(project: Project) -> None:
+    if not project.is_isolated:
+        return
+    project.shell("rm -r media; mkdir dist volume")
+    # An overlay allows no such rename.
+    rename = "perl -e 'rename q(dist), q(built) or -e q(built) or die $!'"
+    for script in "touch media/logo", "mkdir media":
+        project.shell(f"echo '{script}' >setup.sh")
+        project.start(f"sh setup.sh && {TABLE}", f"{rename}; {COUNT}")
+        project.expect(0)
+    project.start(f"mkdir var && {TABLE}", COUNT, "--files=var/a", "--files=var/b")
+    project.expect(0)
+    assert not Path("var").exists()
+    project.mount_disk("volume")
+    project.start(f"touch volume/uploads/logo && {TABLE}", COUNT, "--files=volume/uploads")
+    project.expect(0)
+
+
 def main(name: str) -> None:
     users = [os.getuid()] if os.getuid() else [0, pwd.getpwnam("nobody").pw_uid]
     for user in users:

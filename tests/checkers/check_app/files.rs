@@ -186,6 +186,13 @@ async fn a_setup_that_failed_halfway_gets_its_backup_back() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn a_missing_folder_leaves_the_runs_in_the_real_project() {
+    scenario("absent_folder_without_overlay").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn random_edits_survive() {
     script("survival.py 0 10").await;
 }

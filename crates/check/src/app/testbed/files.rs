@@ -98,7 +98,8 @@ impl Files {
         for (path, name) in &named {
             let folder = open_folder(&files.scope, path)
                 .map_err(|error| Inconclusive::new(messages::failure(name, &error)))?;
-            files.folders.push((PathBuf::clone(name), folder));
+            // They close in reverse, because the first may have created the parent of the others.
+            files.folders.insert(0, (PathBuf::clone(name), folder));
         }
         let commands = settings.setup.iter().chain(&settings.serve).map(AsRef::as_ref);
         files.layout_file = isolation::is_active().then(|| Layout::file(&files.scope, commands));

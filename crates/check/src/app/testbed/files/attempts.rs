@@ -42,7 +42,7 @@ pub(super) struct FirstAttempt {
 pub(super) struct SecondAttempt {
     first: FirstAttempt,
     outcomes: Outcomes,
-    /// What later checks begin with, if this attempt succeeds.
+    /// The layout from the moment that this attempt succeeds, also for later checks.
     next_layout: Layout,
 }
 
@@ -67,8 +67,13 @@ impl Files {
     pub(crate) fn begin_first_attempt(&mut self) -> Option<String> {
         let file = self.layout_file.as_ref()?;
         let is_any_missing = self.folders.iter().any(|(_, folder)| folder.was_missing());
-        let saved = Layout::load(file).filter(|layout| layout.has_overlay || is_any_missing);
+        let saved = Layout::load(file).filter(|layout| {
+            layout.has_overlay || layout.creates_missing_folders && is_any_missing
+        });
         self.layout = saved.unwrap_or_default();
+        // A setup that needs the folder would get no second attempt.
+        self.layout.creates_missing_folders |=
+            is_any_missing && Overlay::probe(&self.scope).is_err();
         if !self.layout.has_overlay {
             self.attempt = Attempt::First(FirstAttempt::default());
         }
@@ -102,6 +107,7 @@ impl Files {
                 }
                 if is_better == Some(true) {
                     self.layout_file.iter().for_each(|file| next_layout.save(file));
+                    self.layout = *next_layout;
                     self.attempt = Attempt::Final;
                 }
                 Ok(())
@@ -141,8 +147,12 @@ impl Files {
         let (Attempt::First(first), true) = (mem::take(&mut self.attempt), is_needed) else {
             return None;
         };
+        let has_setup_failed = first.outcomes.has_failed(&Task::Setup);
         let may_need_folder = self.setup_lacked_folder && !first.has_mount_error;
-        if first.outcomes.has_failed(&Task::Setup) {
+        // The setup may have gained a `mkdir` since an earlier check.
+        let may_create_folder =
+            has_setup_failed && self.layout.creates_missing_folders && !first.has_mount_error;
+        if has_setup_failed {
             messages::warn(&messages::setup_stopped(may_need_folder));
         }
         if let Err(error) = Overlay::probe(&self.scope) {
@@ -150,8 +160,9 @@ impl Files {
             return None;
         }
         self.layout.has_overlay = true;
-        self.layout.creates_missing_folders |= may_need_folder;
-        let next_layout = Layout { has_overlay: !may_need_folder, ..self.layout };
+        self.layout.creates_missing_folders ^= may_need_folder || may_create_folder;
+        let next_layout =
+            Layout { has_overlay: !may_need_folder && !may_create_folder, ..self.layout };
         // Half a setup may keep this attempt from succeeding, but the cause is known.
         if first.has_mount_error {
             self.layout_file.iter().for_each(|file| next_layout.save(file));

@@ -22,7 +22,14 @@ impl Files {
             result.is_err() && self.scope.folders.iter().any(|folder| !folder.exists());
         let ended = self.for_each(|_, folder| folder.end_setup());
         let noted = self.note_outcome(Task::Setup, result.is_ok());
-        result.and(ended).and(noted)
+        result.and(ended).and(noted)?;
+        // The overlay has served only to repeat the setup safely.
+        if self.overlay.is_some() && !self.layout.has_overlay {
+            let contents = self.snapshot()?;
+            self.leave_overlay()?;
+            self.begin_run(Some(&contents))?;
+        }
+        Ok(())
     }
 
     /// Lets the commands see the user's edits of the project, which an overlay may have cached.

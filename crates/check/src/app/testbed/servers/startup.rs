@@ -204,7 +204,9 @@ impl<'a> Testbed<'a> {
             None => Ok(()),
         };
         self.commands.environment.login.created = &owned() - &before;
-        self.context.files.borrow_mut().end_setup(result)
+        self.context.files.borrow_mut().end_setup(result)?;
+        self.commands.temp_folder = self.context.files.borrow().temp_folder();
+        Ok(())
     }
 
     async fn save_seed(&mut self, cache: Option<&SeedCache>) -> Fallible<()> {
