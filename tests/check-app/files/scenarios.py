@@ -495,6 +495,13 @@ def absent_folder_without_overlay(project: Project) -> None:
     project.expect(0)
 
 
+def incremental_build(project: Project) -> None:
+    project.shell("touch stamp")
+    build = "[ -s stamp ] || echo built | tee stamp >output"
+    project.start(f"{build}; rm -r media && {TABLE}", f"test -e output; {COUNT}")
+    project.expect(0)
+
+
 def main(name: str) -> None:
     users = [os.getuid()] if os.getuid() else [0, pwd.getpwnam("nobody").pw_uid]
     for user in users:

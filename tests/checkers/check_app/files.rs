@@ -193,6 +193,13 @@ async fn a_missing_folder_leaves_the_runs_in_the_real_project() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn an_incremental_build_finds_its_output_in_the_overlay() {
+    scenario("incremental_build").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn random_edits_survive() {
     script("survival.py 0 10").await;
 }

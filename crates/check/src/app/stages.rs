@@ -119,15 +119,23 @@ async fn attempt_layouts(
     }
     let mut outcome = attempt_until_done(context, stop, listener, public).await;
     let notice = (!stop.is_cancelled()).then(|| context.files.borrow_mut().begin_second_attempt());
-    if let Some(notice) = notice.flatten() {
-        context.notify(&notice);
+    let start_over = async |notice: &str| {
+        context.notify(notice);
         context.stop_clock();
         context.progress("Starting the database");
         context.set_status(String::new());
-        let second = attempt_until_done(context, stop, listener, public).await;
+        attempt_until_done(context, stop, listener, public).await
+    };
+    if let Some(notice) = notice.flatten() {
+        let mut second = start_over(&notice).await;
+        if second.is_err() && !stop.is_cancelled() && context.files.borrow_mut().show_new_paths()? {
+            second = start_over("Trying again with the files that the first attempt has added.")
+                .await
+                .or(second);
+        }
         if context.files.borrow_mut().end_second_attempt()? {
             outcome = second;
-        } else {
+        } else if !stop.is_cancelled() {
             context.notify("The overlay did not help, so the result is that of the first attempt.");
         }
     }

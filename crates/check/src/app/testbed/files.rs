@@ -68,6 +68,8 @@ pub(crate) struct Files {
     layout_file: Option<PathBuf>,
     overlay: Option<Overlay>,
     attempt: Attempt,
+    /// Whether an overlay shows the paths that appeared during the first attempt.
+    shows_new_paths: bool,
     /// Whether the last setup has failed while a folder was missing.
     setup_lacked_folder: bool,
     recorded_since: Option<SystemTime>,

@@ -173,6 +173,23 @@ impl Files {
         Some(notice)
     }
 
+    /// Follows an error of the second attempt, and returns whether to repeat it. An incremental build
+    /// does not recreate a hidden output, because its stamp file is up to date.
+    pub(crate) fn show_new_paths(&mut self) -> Fallible<bool> {
+        let is_overlay_needed = match &self.attempt {
+            Attempt::Second(second) => second.first.has_mount_error,
+            _ => true,
+        };
+        self.shows_new_paths = is_overlay_needed
+            && self.failure.is_none()
+            && self.overlay.as_ref().is_some_and(Overlay::hides_paths);
+        if self.shows_new_paths {
+            self.leave_overlay()?;
+            self.forget_outcomes();
+        }
+        Ok(self.shows_new_paths)
+    }
+
     /// Returns whether its result replaces that of the first, which has none after a mount error.
     pub(crate) fn end_second_attempt(&mut self) -> Fallible<bool> {
         let Attempt::Second(second) = &self.attempt else { return Ok(true) };

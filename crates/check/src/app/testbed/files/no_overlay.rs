@@ -11,8 +11,12 @@ impl Overlay {
         Err(io::ErrorKind::Unsupported.into())
     }
 
-    pub(super) fn mount(_: &Rc<Scope>, _: Option<&Inventory>) -> io::Result<Self> {
+    pub(super) fn mount(_: &Rc<Scope>, _: Option<&Inventory>, _: bool) -> io::Result<Self> {
         Err(io::ErrorKind::Unsupported.into())
+    }
+
+    pub(super) fn hides_paths(&self) -> bool {
+        match *self {}
     }
 
     pub(super) fn temp_folder(&self) -> PathBuf {

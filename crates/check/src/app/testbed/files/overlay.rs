@@ -30,10 +30,18 @@ impl Overlay {
     }
 
     /// `baseline` is the project before an earlier attempt, which the overlay rolls back.
-    pub(super) fn mount(scope: &Rc<Scope>, baseline: Option<&Inventory>) -> io::Result<Self> {
+    pub(super) fn mount(
+        scope: &Rc<Scope>,
+        baseline: Option<&Inventory>,
+        hides_paths: bool,
+    ) -> io::Result<Self> {
         let volumes = volumes(scope)?;
         let before = Inventory::read(scope, ENTRIES_MAX);
-        let rollback = baseline.map(|it| Rollback::between(scope, it, &before)).unwrap_or_default();
+        let mut rollback =
+            baseline.map(|it| Rollback::between(scope, it, &before)).unwrap_or_default();
+        if !hides_paths {
+            rollback.hidden.clear();
+        }
         let mut layer = UpperLayer::create(scope, rollback)?;
         layer.mount(&scope.project)?;
         let overlay = Self { scope: Rc::clone(scope), layer, before };
@@ -55,6 +63,10 @@ impl Overlay {
         }
         fs::create_dir_all(self.temp_folder())?;
         env::set_current_dir(&self.scope.project)
+    }
+
+    pub(super) fn hides_paths(&self) -> bool {
+        !self.layer.rollback.hidden.is_empty()
     }
 
     pub(super) fn temp_folder(&self) -> PathBuf {

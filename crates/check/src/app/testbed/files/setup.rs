@@ -48,7 +48,8 @@ impl Files {
 
     /// Stays with the mounts if the system has no overlay, unless that would repeat a setup there.
     fn enter_overlay(&mut self) -> Fallible<()> {
-        let entered = Overlay::mount(&self.scope, self.attempt.baseline()).and_then(|overlay| {
+        let mounted = Overlay::mount(&self.scope, self.attempt.baseline(), !self.shows_new_paths);
+        let entered = mounted.and_then(|overlay| {
             self.overlay = Some(overlay);
             self.folders.iter_mut().try_for_each(|(_, folder)| folder.set_overlaid(true))
         });
