@@ -15,7 +15,7 @@ use crate::case::{Case, PROGRAMS, Report};
 
 const FILTER: &str = "LOCKLAB_CASES";
 /// The files that each released version wrote, the oldest last.
-const ACCEPTED_SUFFIXES: [&str; 2] = [".dc5bae83.toml", ".toml"];
+const ACCEPTED_SUFFIXES: [&str; 3] = [".5f6b4a40.toml", ".dc5bae83.toml", ".toml"];
 
 fn assert_case(case: &Case) -> Report {
     let Case { name, verdict, .. } = case;
