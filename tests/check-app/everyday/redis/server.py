@@ -1,0 +1,126 @@
+"""Everyday endpoints in FastAPI, with Redis as the only store."""
+
+import json
+import os
+import secrets
+import sys
+from urllib.request import urlopen
+
+from fastapi import FastAPI, HTTPException, Response
+from redis import Redis
+
+app = FastAPI()
+store = Redis.from_url(os.environ["REDIS_URL"], decode_responses=True, socket_timeout=None)
+CODES = ["QWHTZK", "MBXRPA", "LJDNVE", "TKCYGU", "HSFWOB", "ZPEMRI"]
+
+
+@app.post("/batch_list")
+def batch_list():
+    count = 0
+    while name := store.lpop("signups"):
+        store.sadd("members", name)
+        count += 1
+    return {"processed": count}
+
+
+@app.post("/batch_due")
+def batch_due():
+    names = []
+    for name in store.zrangebyscore("reminders", 0, 10):
+        if store.zrem("reminders", name):
+            store.hincrby("reminded", name)
+            names.append(name)
+    return names
+
+
+@app.post("/import_set")
+def import_set():
+    return {"added": sum(store.sadd("members", name) for name in ["ann", "bob"])}
+
+
+@app.post("/upsert_hash")
+def upsert_hash():
+    return {"created": store.hset("profile:ann", mapping={"city": "Oslo", "plan": "pro"}) > 0}
+
+
+@app.post("/toggle_watch")
+def toggle_watch():
+    def toggle(pipe):
+        follows = pipe.sismember("followers", "ann")
+        pipe.multi()
+        (pipe.srem if follows else pipe.sadd)("followers", "ann")
+        return {"follows": not follows}
+
+    return store.transaction(toggle, "followers", value_from_callable=True)
+
+
+@app.post("/cache_hash")
+def cache_hash():
+    rates = store.hgetall("rates")
+    cached = bool(rates)
+    if not cached:
+        rates = json.load(urlopen(f"{os.environ['STUB_URL']}/rates"))
+        store.hset("rates", mapping=rates)
+        store.expire("rates", 600)
+    store.rpush("quotes", rates["eur"])
+    return {"eur": int(rates["eur"]), "cached": cached}
+
+
+@app.post("/cache_ranking")
+def cache_ranking():
+    if text := store.get("ranking"):
+        return {"top": json.loads(text), "cache": "hit"}
+    top = store.zrevrange("reminders", 0, 1)
+    store.set("ranking", json.dumps(top), ex=600)
+    return {"top": top, "cache": "miss"}
+
+
+@app.post("/counter_window")
+def counter_window():
+    count = store.incr("requests:ann")
+    if count == 1:
+        store.expire("requests:ann", 600)
+    if count > 1:
+        raise HTTPException(429)
+    return {"searches": store.incr("searches")}
+
+
+@app.post("/session_token")
+def session_token(response: Response):
+    token = secrets.token_hex(16)
+    store.hset(f"session:{token}", "user", "ann")
+    store.expire(f"session:{token}", 600)
+    response.set_cookie("session", token)
+    return {"user": "ann"}
+
+
+@app.post("/idempotent_payment")
+def idempotent_payment():
+    if not store.set("payment:1", "pending", nx=True, ex=600):
+        if (result := store.get("payment:1")) == "pending":
+            raise HTTPException(409)
+        return json.loads(result)
+    result = {"balance": store.incrby("balance", 5)}
+    store.set("payment:1", json.dumps(result), ex=600)
+    return result
+
+
+@app.post("/random_voucher")
+def random_voucher():
+    code = store.spop("vouchers")
+    store.set(f"voucher:{code}", "ann")
+    return {"code": code}
+
+
+@app.post("/random_banner")
+def random_banner():
+    banner = store.zrandmember("banners")
+    store.incr(f"impressions:{banner}")
+    return {"banner": banner}
+
+
+if sys.argv[1:] == ["setup"]:
+    store.rpush("signups", "ann", "bob", "eve")
+    store.zadd("reminders", {"ann": 1, "bob": 2, "eve": 99})
+    store.sadd("vouchers", *CODES)
+    store.zadd("banners", dict.fromkeys(CODES, 1))
