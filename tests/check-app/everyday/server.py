@@ -1,4 +1,7 @@
-"""Everyday endpoints in Django, on PostgreSQL or MySQL. The path selects the view."""
+"""Everyday endpoints in Django, on PostgreSQL or MySQL. The path selects the view.
+
+All are correct, except for the twins named `broken_…`.
+"""
 
 import json
 import os
@@ -251,6 +254,22 @@ def idempotent_webhook(request):
         return HttpResponse("duplicate")
     Order.objects.create(price=mug.get().price)
     return HttpResponse("processed")
+
+
+def broken_batch(request):
+    return {"expired": sum(end(trial.id) for trial in due.all())}
+
+
+def broken_row_count(request):
+    trials = list(due.all())
+    for trial in trials:
+        due.filter(id=trial.id).update(ended_at=timezone.now())
+    return {"expired": len(trials)}
+
+
+def broken_booking(request):
+    """It promises all three rows, but may have got only one."""
+    return {"booked_all": batch_count(request)["expired"] > 0}
 
 
 def dispatch(request, name):

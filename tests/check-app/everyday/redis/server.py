@@ -1,4 +1,7 @@
-"""Everyday endpoints in FastAPI, with Redis as the only store."""
+"""Everyday endpoints in FastAPI, with Redis as the only store.
+
+All are correct, except for the twins named `broken_…`.
+"""
 
 import json
 import os
@@ -117,6 +120,15 @@ def random_banner():
     banner = store.zrandmember("banners")
     store.incr(f"impressions:{banner}")
     return {"banner": banner}
+
+
+@app.post("/broken_batch")
+def broken_batch():
+    names = store.lrange("signups", 0, -1)
+    for name in names:
+        store.set(f"member:{name}", "active")
+        store.lrem("signups", 1, name)
+    return {"processed": len(names)}
 
 
 if sys.argv[1:] == ["setup"]:

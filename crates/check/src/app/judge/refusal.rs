@@ -16,7 +16,7 @@ use crate::app::{
         encoding,
         history::History,
         ids::Role,
-        statement::{parsed::MESSAGE_COMMANDS, sql_facts::Kind},
+        statement::{parsed::MESSAGE_COMMANDS, reply::Reply, sql_facts::Kind},
         step::Step,
         word_lists,
     },
@@ -110,7 +110,7 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
     };
 
     let mut writes = Writes::new();
-    for Step { statement, .. } in run.steps_of(role).filter(is_work) {
+    for Step { statement, reply, .. } in run.steps_of(role).filter(is_work) {
         let appends =
             statement.commands.iter().any(|(name, _)| MESSAGE_COMMANDS.contains(&name.as_str()));
         let only_adds =
@@ -125,6 +125,11 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
         let write = writes
             .entry(name.cloned().unwrap_or_else(|| statement.label().0.to_string()))
             .or_default();
+        write.rows += match reply {
+            Reply::Written { matched, .. } => *matched,
+            Reply::Rows { count, .. } => *count as u64,
+            _ => 1,
+        };
         write.is_blind = only_adds && !reads.iter().any(is_read);
         for value in statement.clauses.values.iter().filter(|_| name.is_none() && !appends) {
             write.values.extend(behavior::stable_words(value, &ids).map(str::to_owned));

@@ -13,8 +13,10 @@ use crate::app::{
         differences::Difference,
         outcome::Run,
         references::Reference,
+        refusal,
     },
     model::{
+        behavior::Writes,
         ids::Role,
         plan::Experiment,
         statement::sql_facts::{Kind, Verb},
@@ -38,6 +40,7 @@ pub(crate) enum Excuse {
     RandomValue,
     LateJob,
     SessionWrite,
+    SharedWork,
 }
 
 impl Excuse {
@@ -135,6 +138,11 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
         excuse: Some(Excuse::SkippedTurn),
         reason: "an operation was refused a lock, changed nothing, and reported success",
         admits: is_skipped_turn,
+    },
+    Tolerance {
+        excuse: Some(Excuse::SharedWork),
+        reason: "each operation did a part of a batch, and neither replied as if it had done all",
+        admits: is_shared_work,
     },
     Tolerance {
         excuse: Some(Excuse::WholeRequests),
@@ -283,6 +291,39 @@ fn is_skipped_turn(comparison: &Comparison<'_>, difference: &Difference) -> bool
         Difference::Reply(reply) => skipped.iter().any(|role| role.letter() == reply.name),
         _ => false,
     }
+}
+
+/// Each has left rows to the other, and those add up as in a serial run. Wrong data is a further
+/// difference, which this does not admit. Cases: `everyday-batch_count`, `twin-batch`.
+///
+/// ```text
+/// A: UPDATE -> 1 row,                                     UPDATE -> 0 rows, {"expired": 1}
+/// B:                  UPDATE -> 1 row, …, {"expired": 1}
+/// ```
+fn is_shared_work(comparison: &Comparison<'_>, difference: &Difference) -> bool {
+    let Comparison { run, baseline, experiment, .. } = comparison;
+    let has_done_part = |role: Role| {
+        let [[own, rival], [first, second]] = [run, baseline.starting_with(role)].map(|run| {
+            [role, role.other()].map(|it| refusal::writes(run, it, &baseline.observer.ignored))
+        });
+        let is_shared = |name: &String| {
+            let rows = |writes: &Writes| writes.get(name).map_or(0, |write| write.rows);
+            rows(&own) < rows(&first) && rows(&own) + rows(&rival) == rows(&first) + rows(&second)
+        };
+        baseline.observer.success(role).is_met(run, role) && first.keys().any(is_shared)
+    };
+    let is_serial_reply = |record: &Record| {
+        let mut orders = baseline.references.all.iter();
+        record.source == Source::Reply
+            && orders.any(|order| order.pattern.knows_reply(record, run.outcome.clock))
+    };
+    *experiment == Experiment::Interleave
+        && matches!(
+            difference,
+            Difference::Success(_) | Difference::Failure(_) | Difference::Reply(_)
+        )
+        && Role::OPERATIONS.into_iter().all(has_done_part)
+        && !run.outcome.records.iter().any(is_serial_reply)
 }
 
 /// Admits A's failure if the run is compared with B alone. Any row that A has left behind is a

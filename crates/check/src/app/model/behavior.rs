@@ -28,6 +28,8 @@ pub(crate) struct LastingWrite {
     pub is_blind: bool,
     /// What it sets, unless it only adds.
     pub values: BTreeSet<String>,
+    /// How many rows it has changed. A Redis command or an outside call counts as one.
+    pub rows: u64,
 }
 
 /// A hash of each word of a response, together with its place in the JSON.
