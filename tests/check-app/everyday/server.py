@@ -272,6 +272,15 @@ def broken_booking(request):
     return {"booked_all": batch_count(request)["expired"] > 0}
 
 
+def broken_guard(request):
+    """The hit skips a read here too, but the key does not hold its result."""
+    if cache.get("used"):
+        return {"admitted": False}
+    mug.get()
+    cache.set("used", 1, 600)
+    return {"admitted": True}
+
+
 def dispatch(request, name):
     reply = globals()[name](request)
     return JsonResponse(reply) if isinstance(reply, dict) else reply

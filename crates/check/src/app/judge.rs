@@ -2,6 +2,7 @@
 
 pub(crate) mod baseline;
 pub(crate) mod baseline_gaps;
+mod cache_fill;
 pub(crate) mod comparison;
 mod contention;
 pub(crate) mod credibility;

@@ -224,7 +224,10 @@ impl Body {
 /// The first words of a command or a reply, each shortened for display.
 pub(crate) fn words(value: &Value) -> Vec<String> {
     match value {
-        Value::Array(items) => items.iter().take(8).map(word).collect(),
+        Value::Array(items) | Value::Set(items) => items.iter().take(8).map(word).collect(),
+        Value::Map(pairs) => {
+            pairs.iter().flat_map(|(name, value)| [name, value]).take(8).map(word).collect()
+        }
         other => vec![word(other)],
     }
 }

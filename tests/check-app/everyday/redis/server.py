@@ -72,6 +72,7 @@ def cache_hash():
 @app.post("/cache_ranking")
 def cache_ranking():
     if text := store.get("ranking"):
+        store.expire("ranking", 600)
         return {"top": json.loads(text), "cache": "hit"}
     top = store.zrevrange("reminders", 0, 1)
     store.set("ranking", json.dumps(top), ex=600)
@@ -129,6 +130,16 @@ def broken_batch():
         store.set(f"member:{name}", "active")
         store.lrem("signups", 1, name)
     return {"processed": len(names)}
+
+
+@app.post("/broken_guard")
+def broken_guard():
+    admitted = not store.get("ticket")
+    if admitted:
+        urlopen(f"{os.environ['STUB_URL']}/tickets").close()
+        store.set("ticket", "admitted", ex=600)
+    store.incr("scans")
+    return {"admitted": admitted}
 
 
 if sys.argv[1:] == ["setup"]:

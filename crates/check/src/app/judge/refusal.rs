@@ -7,10 +7,10 @@
 //! B:               INSERT audit -> {"success": false}
 //! ```
 
-use std::slice;
+use std::{collections::BTreeSet, slice};
 
 use crate::app::{
-    judge::writes,
+    judge::{cache_fill, writes},
     model::{
         behavior::{self, Behavior, LastingWrite, ReplyDistance, ReplyWords, Writes},
         encoding,
@@ -105,12 +105,23 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
     let ids = run.new_ids();
     let reads = Vec::from_iter(run.steps_of(role).filter(|step| step.is_read()));
     let is_work = |step: &&Step| match step.statement.kind {
-        Kind::Redis => writes::is_lasting(run, step, ignored) && !is_lock_or_cache(run, step),
+        // A cache hit may renew its key, and TTLs are not compared.
+        Kind::Redis if step.statement.only_sets_ttl() => false,
+        Kind::Redis => writes::is_lasting(run, step, ignored) && !is_lock_or_session(run, step),
         _ => writes::is_lasting_work(run, step, ignored),
     };
 
     let mut writes = Writes::new();
-    for Step { statement, reply, .. } in run.steps_of(role).filter(is_work) {
+    let work = Vec::from_iter(run.steps_of(role).filter(is_work));
+    let mut fills = BTreeSet::from_iter(work.iter().flat_map(|step| &step.statement.keys));
+    fills.retain(|key| {
+        let has_later_work = work.last().is_some_and(|last| !last.statement.keys.contains(*key));
+        cache_fill::is_fill(run, role, key, has_later_work)
+    });
+    for Step { statement, reply, .. } in work {
+        if !statement.keys.is_empty() && statement.keys.iter().all(|key| fills.contains(key)) {
+            continue;
+        }
         let appends =
             statement.commands.iter().any(|(name, _)| MESSAGE_COMMANDS.contains(&name.as_str()));
         let only_adds =
@@ -138,17 +149,12 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
     writes
 }
 
-/// Whether a Redis command takes or releases a lock, saves a session, or fills the cache of a `GET`.
-fn is_lock_or_cache(run: &History, write: &Step) -> bool {
+/// Whether a Redis command takes or releases a lock, or saves a session.
+fn is_lock_or_session(run: &History, write: &Step) -> bool {
     let keys = &write.statement.keys;
     let uses = || run.steps_of(write.role()).filter(|step| step.statement.keys == *keys);
     let is_lock = uses().any(|it| it.statement.is_redis_claim())
         && uses().any(|it| it.statement.may_delete_key());
     let is_session = keys.iter().all(|key| word_lists::SESSIONS.has_word_of(&encoding::text(key)));
-    let is_get = run.exchanges_of(write.role()).all(|it| it.request.starts_with("GET "));
-    let follows_miss = uses().next().is_some_and(|it| it.is_read() && it.reply.is_empty());
-
-    let saves_session = is_session && !write.statement.may_delete_key();
-    let fills_cache = is_get && follows_miss;
-    is_lock || saves_session || fills_cache
+    is_lock || is_session && !write.statement.may_delete_key()
 }

@@ -445,6 +445,10 @@ impl Statement {
         self.commands.iter().any(|(name, _)| name.ends_with("SETNX") || name == "SET" && has_nx)
     }
 
+    pub(crate) fn only_sets_ttl(&self) -> bool {
+        matches!(&self.commands[..], [(name, _)] if name.contains("EXPIRE"))
+    }
+
     pub(crate) fn is_script(&self) -> bool {
         self.commands.iter().any(|(name, _)| redis_command::is_script(name))
     }
