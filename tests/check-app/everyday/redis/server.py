@@ -7,6 +7,7 @@ import json
 import os
 import secrets
 import sys
+from contextlib import contextmanager
 from urllib.request import urlopen
 
 from fastapi import FastAPI, HTTPException, Response
@@ -15,6 +16,8 @@ from redis import Redis
 app = FastAPI()
 store = Redis.from_url(os.environ["REDIS_URL"], decode_responses=True, socket_timeout=None)
 CODES = ["QWHTZK", "MBXRPA", "LJDNVE", "TKCYGU", "HSFWOB", "ZPEMRI"]
+ACQUIRE = "return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'EX', 600)"
+RELEASE = "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1])"
 
 
 @app.post("/batch_list")
@@ -123,6 +126,24 @@ def random_banner():
     return {"banner": banner}
 
 
+@contextmanager
+def lease():
+    """A rival ends the holder's lease at once, which stands for waiting until it expires."""
+    token = secrets.token_hex(16)
+    reply = {}
+    while not store.eval(ACQUIRE, 1, "lock", token):
+        store.pexpire("lock", 0)
+    yield reply
+    reply["released"] = bool(store.eval(RELEASE, 1, "lock", token))
+
+
+@app.post("/lock_script")
+def lock_script():
+    with lease() as reply:
+        store.rpush("orders", "ann")
+    return reply
+
+
 @app.post("/broken_batch")
 def broken_batch():
     names = store.lrange("signups", 0, -1)
@@ -140,6 +161,13 @@ def broken_guard():
         store.set("ticket", "admitted", ex=600)
     store.incr("scans")
     return {"admitted": admitted}
+
+
+@app.post("/broken_lock_script")
+def broken_lock_script():
+    with lease() as reply:
+        store.set("balance", int(store.get("balance") or 0) + 1)
+    return reply
 
 
 if sys.argv[1:] == ["setup"]:

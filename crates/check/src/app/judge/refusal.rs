@@ -152,9 +152,33 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
 /// Whether a Redis command takes or releases a lock, or saves a session.
 fn is_lock_or_session(run: &History, write: &Step) -> bool {
     let keys = &write.statement.keys;
-    let uses = || run.steps_of(write.role()).filter(|step| step.statement.keys == *keys);
-    let is_lock = uses().any(|it| it.statement.is_redis_claim())
-        && uses().any(|it| it.statement.may_delete_key());
+    let is_lock = keys.iter().all(|key| is_released(run, write.role(), key));
     let is_session = keys.iter().all(|key| word_lists::SESSIONS.has_word_of(&encoding::text(key)));
     is_lock || is_session && !write.statement.may_delete_key()
+}
+
+/// Whether an operation creates a key and then removes it, and so leaves it as it found it. After
+/// an expiry, the removal changes nothing. Case: `everyday-redis-lock_script`.
+fn is_released(run: &History, role: Role, key: &[u8]) -> bool {
+    let uses = run.steps_of(role).filter(|step| step.statement.keys.contains(key));
+    let mut uses = uses.skip_while(|it| !it.has_effect() && !it.statement.is_redis_claim());
+    let Some(Step { statement: acquire, .. }) = uses.next() else { return false };
+    let Some(release) = uses.filter(|it| it.statement.may_delete_key()).last() else {
+        return false;
+    };
+    let is_token = |value: &String| {
+        !acquire.keys.contains(value.as_bytes())
+            && value.parse::<f64>().is_err()
+            && behavior::stable_words(value, &BTreeSet::new()).next().is_none()
+            && release.statement.clauses.values.contains(value)
+    };
+    acquire.is_redis_claim()
+        || match &run.state.key_changes {
+            Some(changes) => changes.iter().all(|change| change.key.1 != key),
+            // Beside SQL, a script's keys are not read back. A release passes the owner's token.
+            None => {
+                acquire.script_hash != release.statement.script_hash
+                    && acquire.clauses.values.iter().any(is_token)
+            }
+        }
 }
