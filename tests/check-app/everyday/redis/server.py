@@ -170,8 +170,18 @@ def broken_lock_script():
     return reply
 
 
+@app.post("/broken_voucher")
+def broken_voucher():
+    if not (code := store.srandmember("last_voucher")):
+        raise HTTPException(409)
+    store.srem("last_voucher", code)
+    store.incr(f"voucher:{code}")
+    return {"code": code}
+
+
 if sys.argv[1:] == ["setup"]:
     store.rpush("signups", "ann", "bob", "eve")
     store.zadd("reminders", {"ann": 1, "bob": 2, "eve": 99})
     store.sadd("vouchers", *CODES)
     store.zadd("banners", dict.fromkeys(CODES, 1))
+    store.sadd("last_voucher", CODES[0])

@@ -192,7 +192,8 @@ pub(super) fn writes(step: &Step, difference: &RecordDiff) -> bool {
         Source::Reply => false,
         Source::Redis => {
             let is_it = |key: &Vec<u8>| {
-                key == difference.name.as_bytes() || redis_key::pattern(key) == difference.name
+                difference.redis_key().is_some_and(|own| key == own.as_bytes())
+                    || redis_key::pattern(key) == difference.name
             };
             !step.is_read() && statement.keys.iter().any(is_it)
         }

@@ -88,7 +88,12 @@ pub(super) fn doubt(
     let is_only_here = matches!(diff.kind, DiffKind::Extra { serial_count: 0, .. });
 
     if !is_read && counts_attempts(run, baseline, key) {
-        Some("which was incremented for an attempt that failed")
+        let is_random = diff.name != redis_key::pattern(key);
+        Some(if is_random && !run.outcome.random_members.is_empty() {
+            "which is named after a random member"
+        } else {
+            "which was incremented for an attempt that failed"
+        })
     } else if differs_in_ids(run, diff, is_read) {
         Some("whose ids from a counter are in another order")
     } else {

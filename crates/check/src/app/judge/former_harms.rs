@@ -6,14 +6,26 @@ use crate::app::{
         baseline::Baseline, comparison::record::Source, harm::Harm, outcome::Run,
         references::Reference,
     },
-    model::{exchange::Exchange, ids::Role, plan::Experiment, verdict::Verdict},
+    model::{exchange::Exchange, ids::Role, plan::Experiment, redis_key, verdict::Verdict},
 };
 
 pub(crate) fn of(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
     let mut harms = without_refusals(run, baseline);
     harms.extend(with_keys_as_cache(harm, run));
     harms.extend(beside_other_orders(harm, run, baseline));
+    let has_draws = !run.outcome.random_members.is_empty();
+    harms.extend(has_draws.then(|| with_members_in_names(harm.clone())));
     harms
+}
+
+/// A random member was part of the name of its key. Case: `twin-redis-voucher`.
+fn with_members_in_names(mut harm: Harm) -> Harm {
+    for difference in &mut harm.differences {
+        if let Some(key) = difference.redis_key() {
+            difference.name = redis_key::pattern(key.as_bytes());
+        }
+    }
+    harm
 }
 
 /// If no serial order has the successes of a race, the nearest one depends on how often each has

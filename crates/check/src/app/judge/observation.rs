@@ -111,7 +111,8 @@ impl Observer {
         let ignored = &self.ignored;
         let FinalState { clock, changes, calls, violation, keys, expired_keys, .. } = &run.state;
         let data = Vec::from_iter(queue_keys::other_changes(run, &self.read_keys));
-        let key_records = data.iter().copied().flat_map(key_records::of).collect();
+        let members = Vec::from_iter(run.steps.iter().flat_map(Step::random_members));
+        let key_records = data.iter().flat_map(|it| key_records::of(it, &members)).collect();
         // Without a queue, every key is compared, and only a published message is not.
         let compares_all_keys = run.state.key_changes.is_some() && run.state.queue_keys.is_empty();
         let is_compared = |step: &Step| {
@@ -141,6 +142,7 @@ impl Observer {
                 .filter(|step| !is_compared(step))
                 .filter_map(|step| message(run, step))
                 .collect(),
+            random_members: members.iter().map(|it| (*it).to_owned()).collect(),
             has_expired_lease: has_shared_lease(run, expired_keys),
 
             ..Outcome::default()

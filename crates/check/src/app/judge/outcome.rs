@@ -70,6 +70,8 @@ pub(crate) struct Outcome {
     pub has_expired_lease: bool,
     /// Whether a deadlock failed an operation.
     pub has_deadlock: bool,
+    /// What Redis has chosen at random.
+    pub random_members: Vec<String>,
 }
 
 impl Outcome {

@@ -85,7 +85,11 @@ impl References {
     /// Whether one serial order gives outcomes that differ in more than generated values.
     pub(crate) fn depends_on_chance(&self) -> bool {
         let plans: BTreeSet<&Plan> = self.all.iter().map(|it| &it.plan).collect();
-        plans.len() < self.all.len() || self.all.iter().any(|it| it.pattern.has_random_key())
+        let is_random = |Reference { pattern, samples, .. }: &Reference| {
+            pattern.has_random_key()
+                || samples.iter().any(|it| it.random_members != samples[0].random_members)
+        };
+        plans.len() < self.all.len() || self.all.iter().any(is_random)
     }
 
     /// The references with the same successes. A serial run with one operation allows the other one

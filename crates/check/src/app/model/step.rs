@@ -135,6 +135,17 @@ impl Step {
         writes.map(|(_, key)| (self.database, key.clone()))
     }
 
+    /// What Redis has chosen at random for it, as for `SPOP` or `ZRANDMEMBER`.
+    pub(crate) fn random_members(&self) -> impl Iterator<Item = &str> {
+        let mut commands = self.statement.commands.iter();
+        let is_random = commands.any(|(name, _)| name == "SPOP" || name.contains("RAND"));
+        let members = match &self.reply {
+            Reply::Value(members) if is_random && !self.reply.is_empty() => members,
+            _ => "",
+        };
+        members.split(' ').filter(|it| it.contains(char::is_alphanumeric))
+    }
+
     /// Whether the database checks something for this step that its text does not show.
     pub(crate) fn has_hidden_check(&self) -> bool {
         let statement = &self.statement;

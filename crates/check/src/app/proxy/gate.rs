@@ -644,6 +644,8 @@ impl Traffic {
         step.is_poll = is_worker
             && (self.polls.labels.contains(&self.polls.label_of(&step.statement))
                 || step.statement.is_blocking());
+        let earlier = self.steps.iter().filter(|other| other.slot == step.slot && !step.is_poll);
+        step.statement = step.statement.after_draws(earlier.flat_map(Step::random_members));
         step.request = self.exchanges.iter().rposition(|it| it.slot == step.slot);
         if !step.is_poll {
             self.clients[step.slot].unstarted_job = None;

@@ -1,7 +1,10 @@
 //! Makes the runs that can clear a suspect schedule before it is reported: more serial runs, and
 //! replays of the schedule.
 
-use std::{collections::BTreeMap, iter};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    iter,
+};
 
 use tokio::time::{self, Duration};
 
@@ -23,7 +26,7 @@ use crate::{
             ids::Role,
             plan::{Experiment, Pause, Plan},
             statement::{reply::Conflict, sql_facts::Kind},
-            step::StepIndex,
+            step::{Step, StepIndex},
             verdict::Verdict,
         },
         run::{
@@ -43,6 +46,8 @@ use crate::{
 const CHANCE_SAMPLES: usize = 24;
 /// The same for a recording, whose many pairs share five minutes.
 const RECORDED_CHANCE_SAMPLES: usize = 9;
+/// The same if both operations drew one random member, which serial runs may do too, but rarely.
+const DRAW_SAMPLES: usize = 120;
 /// With more kinds of outcome for one order, the next kind proves nothing.
 const OUTCOMES_MAX: usize = 8;
 /// Without a clock, chance or a worker: how many runs a confirmation takes, and how many of them
@@ -286,7 +291,11 @@ async fn repeat_serial_runs(
 
     baseline.varied.extend((!is_retry).then(|| own.clone()));
     let plans = if is_retry { vec![nearest] } else { vec![nearest, &own, &mirrored] };
-    let samples = if baseline.operations.project.recording.is_some() {
+    let members = |role| BTreeSet::from_iter(run.steps_of(role).flat_map(Step::random_members));
+    let has_equal_draws = !members(Role::A).is_disjoint(&members(Role::B));
+    let samples = if has_equal_draws {
+        DRAW_SAMPLES
+    } else if baseline.operations.project.recording.is_some() {
         RECORDED_CHANCE_SAMPLES
     } else {
         CHANCE_SAMPLES

@@ -18,17 +18,17 @@ pub(crate) const KEY: &str = "key";
 pub(crate) const FIELD: &str = "field";
 const VALUE: &str = "value";
 
-pub(crate) fn of(KeyChange { key: (_, key), old, new, .. }: &KeyChange) -> Vec<Record> {
+pub(crate) fn of(
+    KeyChange { key: (_, key), old, new, .. }: &KeyChange,
+    random_members: &[&str],
+) -> Vec<Record> {
+    let name = redis_key::pattern(&redis_key::without_members(key, random_members));
     let row = |effect: Effect, field: Option<&String>, value: &Value| {
         let mut fields = Map::from_iter([(KEY.to_owned(), encoding::text(key).into())]);
         fields.extend(field.map(|field| (FIELD.to_owned(), record::parse(field))));
         let columns = fields.keys().cloned().collect();
         fields.insert(VALUE.to_owned(), record::normalized(value));
-        Record {
-            effect,
-            key: columns,
-            ..Record::new(Source::Redis, &redis_key::pattern(key), fields)
-        }
+        Record { effect, key: columns, ..Record::new(Source::Redis, &name, fields) }
     };
 
     let mut records = Vec::new();

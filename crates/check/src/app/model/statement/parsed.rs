@@ -5,16 +5,19 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 
 use crate::{
-    app::model::statement::{
-        catalog::Catalog,
-        dialect::Dialect,
-        footprint::Footprint,
-        sql_facts::{
-            Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
-            interior, keyword, main_table, may_define_dynamic_sql, releases_all_locks, tables,
-            target,
+    app::model::{
+        redis_key,
+        statement::{
+            catalog::Catalog,
+            dialect::Dialect,
+            footprint::Footprint,
+            sql_facts::{
+                Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
+                interior, keyword, main_table, may_define_dynamic_sql, releases_all_locks, tables,
+                target,
+            },
+            sql_tokenizer::{Clauses, Sql, Word, map_quoted},
         },
-        sql_tokenizer::{Clauses, Sql, Word, map_quoted},
     },
     engine::{
         redis_command::{self, Command},
@@ -59,7 +62,7 @@ pub(crate) type Query = (String, Vec<String>);
 #[derive(Debug, Clone, Serialize, Deserialize)]
 enum Source {
     Sql(Vec<Query>),
-    /// One statement of a batch, with the label that it has there.
+    /// A statement whose label depends on earlier ones, as in a batch.
     Part(Box<Self>, Label),
     ImplicitCommit(Interior),
     DeferredTriggers,
@@ -150,11 +153,14 @@ impl Statement {
 
     /// Its SQL, unless that was too long to keep.
     pub(crate) fn queries(&self) -> Option<&[Query]> {
-        let source = match self.source.as_ref()? {
-            Source::Part(whole, _) => whole,
-            source => source,
-        };
-        if let Source::Sql(batch) = source { Some(batch) } else { None }
+        if let Source::Sql(batch) = self.sent()? { Some(batch) } else { None }
+    }
+
+    fn sent(&self) -> Option<&Source> {
+        match self.source.as_ref()? {
+            Source::Part(whole, _) => Some(whole),
+            source => Some(source),
+        }
     }
 
     /// Replaces the literals and the parameters in its texts for display, before those are shortened.
@@ -338,22 +344,23 @@ impl Statement {
         Self { former_label, ..self.labelled(label) }
     }
 
+    /// This statement with a label that is the same whichever of these its key is named after.
+    pub(crate) fn after_draws<'a>(self, members: impl Iterator<Item = &'a str>) -> Self {
+        let Some(Source::Redis(command)) = &self.source else { return self };
+        let label = hash(&redis_label(command, &Vec::from_iter(members)));
+        if label == self.label { self } else { self.labelled(label) }
+    }
+
     fn labelled(self, label: Label) -> Self {
         let source = self.source.map(|source| Source::Part(Box::new(source), label));
         Self { source, label, ..self }
     }
 
     pub(crate) fn redis(command: &Command) -> Self {
-        let is_script = redis_command::is_script(&command.name);
-        let key = command.arguments.get(if is_script { 2 } else { 0 });
-        let key = String::from_utf8_lossy(key.map_or(&[][..], Vec::as_slice));
-        let key = key.split(|it: char| !it.is_alphanumeric());
-        let key: Vec<&str> = key.filter(|word| !word.contains(char::is_numeric)).collect();
-        let normalized = format!("redis {} {}", command.label(&[]), key.join(":"));
         let mut statement = Self::plain(
             Source::Redis(command.clone()),
             Kind::Redis,
-            &normalized,
+            &redis_label(command, &[]),
             format!("redis: {}", command.text),
         );
         for (name, key) in &command.keys {
@@ -458,7 +465,7 @@ impl Statement {
     }
 
     pub(crate) fn is_redis_transaction(&self) -> bool {
-        matches!(&self.source, Some(Source::Redis(command)) if command.name == "EXEC")
+        matches!(self.sent(), Some(Source::Redis(command)) if command.name == "EXEC")
     }
 
     /// Whether it deletes a Redis key, or is a script that may.
@@ -488,6 +495,16 @@ impl Statement {
     pub(crate) fn is_blocking(&self) -> bool {
         matches!(&self.commands[..], [(name, _)] if redis_link::is_blocking(name))
     }
+}
+
+/// A command with the words of its key that are the same in every run.
+fn redis_label(command: &Command, random_members: &[&str]) -> String {
+    let key = command.arguments.get(if redis_command::is_script(&command.name) { 2 } else { 0 });
+    let key = redis_key::without_members(key.map_or(&[][..], Vec::as_slice), random_members);
+    let key = String::from_utf8_lossy(&key);
+    let key = key.split(|it: char| !it.is_alphanumeric());
+    let key: Vec<&str> = key.filter(|word| !word.contains(char::is_numeric)).collect();
+    format!("redis {} {}", command.label(&[]), key.join(":"))
 }
 
 pub(crate) fn is_redis_read(name: &str) -> bool {
