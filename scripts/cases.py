@@ -150,8 +150,10 @@ def main() -> None:
         if not (matches := fnmatch.filter(cases, pattern)):
             parser.error(f"no case matches '{pattern}'. The names are in tests/check-app/cases.tsv")
         names |= dict.fromkeys(matches)
+    # Each case runs in its own folder.
+    binary = options.binary.resolve()
     with ThreadPoolExecutor(2 * (os.cpu_count() or 1)) as pool:
-        for report in pool.map(lambda it: run(cases[it], options.binary, options.record), names):
+        for report in pool.map(lambda it: run(cases[it], binary, options.record), names):
             print(report, flush=True)
 
 
