@@ -235,7 +235,9 @@ test-client-cases:
 	@scripts/test-stage $@
 test-kind-cases:
 	@scripts/test-stage $@
-test-other-cases test-files:
+test-other-cases:
+	@scripts/test-stage $@
+test-files:
 	@scripts/test-stage $@
 
 case record-case: install-backends install-check install-examples test-build
