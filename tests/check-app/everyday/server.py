@@ -218,6 +218,29 @@ def cache_rates(request):
     return {"cached": cached}
 
 
+def cache_empty_search(request):
+    found = cache.get("search:hat")
+    cached = found is not None
+    if not cached:
+        found = list(Product.objects.filter(sku__contains="hat").values("sku"))
+        cache.set("search:hat", found, 600)
+    return {"results": found, "cached": cached}
+
+
+def cache_gross(request):
+    gross = cache.get("gross")
+    cached = gross is not None
+    if not cached:
+        gross = mug.get().price * 6 // 5
+        cache.set("gross", gross, 600)
+    return {"gross": gross, "cached": cached}
+
+
+def cache_gross_order(request):
+    Order.objects.create(price=cache_gross(request)["gross"])
+    return HttpResponse(status=201)
+
+
 def counter_views(request):
     product, _ = Product.objects.get_or_create(sku="cap")
     product.views = F("views") + 1
@@ -279,6 +302,15 @@ def broken_guard(request):
     mug.get()
     cache.set("used", 1, 600)
     return {"admitted": True}
+
+
+def broken_guard_record(request):
+    """The key holds the result of the read, but the second request does not get it."""
+    if cache.get("refunded"):
+        return {"error": "already refunded"}
+    amount = mug.get().price
+    cache.set("refunded", amount, 600)
+    return {"refund": amount}
 
 
 def dispatch(request, name):

@@ -48,10 +48,18 @@ pub(super) fn is_fill(run: &History, role: Role, key: &[u8], has_later_work: boo
     // What the request knew before is no result of a read.
     let inputs = sources.iter().flat_map(|read| read.statement.clauses.filter_values.clone());
     let value = stored_value(run, key);
-    let mut stored = &words(&value) - &words(&inputs.chain([encoding::text(key)]).collect());
-    let replies = run.exchanges.iter().filter(|it| has_hit || it.slot.role() == role);
-    let replies = replies.map(|it| words(&record::parse(&String::from_utf8_lossy(&it.body))));
-    let is_served = !replies.fold(stored.clone(), |shared, reply| &shared & &reply).is_empty();
+    let mut stored = &contents(&value) - &words(&inputs.chain([encoding::text(key)]).collect());
+    // Another route may use the value without returning it.
+    let is_repeated = has_hit && routes(run, role).eq(routes(run, role.other()));
+    let own = response(run, role);
+    let shared = if is_repeated { &own & &response(run, role.other()) } else { own.clone() };
+    // A hit would return what is stored, as the miss does. Case: `twin-guard_record`.
+    if !stored.is_disjoint(&own) && stored.is_disjoint(&shared) && !has_later_work {
+        return false;
+    }
+    let is_pickle = value.as_str().and_then(encoding::binary).is_some();
+    let is_served = !stored.is_disjoint(&shared)
+        || is_pickle && shared.contains("[]") && sources.iter().any(|it| it.reply.is_empty());
 
     // A flag equals an id or a count by chance.
     stored.retain(|word| !matches!(word.parse(), Ok(0..=1_u8)));
@@ -59,7 +67,7 @@ pub(super) fn is_fill(run: &History, role: Role, key: &[u8], has_later_work: boo
     // A guard mostly stores one word, such as its holder's name.
     let is_data = stored.len() > 1 || stored.iter().any(|word| word.parse::<f64>().is_ok());
     // Later rows and a lookup's result are not recorded, and a pickle hides its numbers.
-    let is_untraceable = value.as_str().and_then(encoding::binary).is_some()
+    let is_untraceable = is_pickle
         || sources
             .iter()
             .any(|it| is_lookup(it) || matches!(it.reply, Reply::Rows { count: 2.., .. }));
@@ -73,6 +81,16 @@ pub(super) fn is_fill(run: &History, role: Role, key: &[u8], has_later_work: boo
         let may_be_derived = is_served || is_data && (is_untraceable || has_later_work);
         !sources.is_empty() && !is_persistent && may_be_derived
     }
+}
+
+fn routes(run: &History, role: Role) -> impl Iterator<Item = String> {
+    let paths = run.exchanges_of(role).filter_map(|it| it.request.split('?').next());
+    paths.map(|path| path.replace(char::is_numeric, ""))
+}
+
+fn response(run: &History, role: Role) -> BTreeSet<String> {
+    let bodies = run.exchanges_of(role).map(|it| record::parse(&String::from_utf8_lossy(&it.body)));
+    bodies.flat_map(|body| contents(&body)).collect()
 }
 
 fn result(reply: &Reply) -> BTreeSet<String> {
@@ -91,6 +109,18 @@ fn stored_value(run: &History, key: &[u8]) -> Value {
     let write = run.steps.iter().find(|it| it.statement.keys.contains(key) && it.has_effect());
     let arguments = || write.map(|step| step.statement.clauses.values.clone()).into();
     record::normalized(&value.unwrap_or_else(arguments))
+}
+
+/// The words of a value, and its empty parts: that nothing was found is a result too.
+fn contents(value: &Value) -> BTreeSet<String> {
+    match value {
+        Value::Array(items) if !items.is_empty() => items.iter().flat_map(contents).collect(),
+        Value::Object(members) if !members.is_empty() => {
+            members.values().flat_map(contents).collect()
+        }
+        Value::Null | Value::Array(_) | Value::Object(_) => [value.to_string()].into(),
+        _ => words(value),
+    }
 }
 
 /// The words of a value, without booleans, times, tokens and the names of members.
