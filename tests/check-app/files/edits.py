@@ -21,9 +21,10 @@ def apply(edit, protected=frozenset()):
     kind, name, argument = edit
     path = Path(name)
     victim = Path(argument) if kind == "rename" else path
-    if kind in ("write", "remove", "rename") and lines_in(victim) & protected:
-        return False
     try:
+        # In an overlay, even this read fails if the other process has renamed the folder.
+        if kind in ("write", "remove", "rename") and lines_in(victim) & protected:
+            return False
         if kind in ("write", "append"):
             path.parent.mkdir(parents=True, exist_ok=True)
             with path.open(kind[0]) as file:
