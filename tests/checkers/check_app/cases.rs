@@ -34,9 +34,10 @@ impl Case {
 
 fn cases(is_selected: fn(&Case) -> bool) -> Vec<Case> {
     let case = |line: &str| {
-        let [name, _, verdict, when, folder, arguments] = line.split('\t').collect::<Vec<_>>()[..]
+        let [name, _, verdict, when, _, folder, arguments] =
+            line.split('\t').collect::<Vec<_>>()[..]
         else {
-            panic!("expected six columns: {line}")
+            panic!("expected seven columns: {line}")
         };
         assert!(["ci", "daily", "weekly"].contains(&when), "unknown `when`: {line}");
         let command = format!("cd {folder} && exec locklab check-app --json {arguments}");

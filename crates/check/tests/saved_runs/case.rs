@@ -41,9 +41,9 @@ pub struct Report {
 pub fn all() -> Vec<Case> {
     let case = |line: &str| {
         let columns = Vec::from_iter(line.split('\t').map(str::to_owned));
-        let Ok([name, truth, verdict, _, folder, arguments]) = <[String; 6]>::try_from(columns)
+        let Ok([name, truth, verdict, _, _, folder, arguments]) = <[String; 7]>::try_from(columns)
         else {
-            panic!("expected six columns: {line}");
+            panic!("expected seven columns: {line}");
         };
         Case { name, truth, verdict, folder, arguments }
     };
