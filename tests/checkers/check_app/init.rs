@@ -220,3 +220,48 @@ async fn laravel_is_served_through_its_router() {
         assert_keys(&files, &[POSTGRES, setup, &serve]).await;
     }
 }
+
+#[tokio::test]
+async fn redis_is_the_database_only_if_there_is_no_other() {
+    let python = ("requirements.txt", "redis[hiredis]==5");
+    for (files, db) in [
+        (&[python][..], "redis"),
+        (&[("app.py", "import os, redis")], "redis"),
+        (&[("package.json", r#"{"dependencies": {"express": "5", "ioredis": "5"}}"#)], "redis"),
+        (&[("go.mod", "require a/redis/go-redis/v9 v9")], "redis"),
+        (&[("Gemfile", "gem 'redis'\n# gem 'pg'")], "redis"),
+        (&[("pom.xml", "spring-boot-starter-data-redis"), ("src/main/A.java", "")], "redis"),
+        (&[("compose.yaml", "image: redis")], "postgres"),
+        (&[("requirements.txt", "redis\nPyMySQL")], "mysql"),
+        (&[("requirements.txt", "redis\nPyMySQL\npsycopg")], "postgres"),
+        (&[("requirements.txt", "redis\npymongo")], "postgres"),
+        (&[("requirements.txt", "redis\nSQLAlchemy")], "postgres"),
+        (&[python, ("app.py", "import os, sqlite3")], "postgres"),
+        (&[python, ("compose.yaml", "image: cassandra")], "postgres"),
+        (&[python, ("manage.py", "")], "postgres"),
+    ] {
+        let project = TempProject::new(files);
+        let (_, output) = project.check("--init").await;
+        assert!(project.read("locklab.toml").contains(&format!("\ndb = {db:?}")), "{files:?}");
+        assert_eq!(output.contains("DATABASE_URL"), db != "redis", "{output}");
+    }
+}
+
+#[tokio::test]
+async fn only_laravels_database_sessions_are_ignored() {
+    let config = ("config/session.php", "['driver' => env('SESSION_DRIVER', 'database')]");
+    for (files, table) in [
+        (&[config][..], Some("sessions")),
+        (&[config, (".env", "SESSION_DRIVER=cookie")], None),
+        (&[(".env.example", "SESSION_DRIVER=database\nSESSION_TABLE=visits")], Some("visits")),
+        (&[("config/session.php", "['driver' => 'database', 'table' => 'web']")], Some("web")),
+        (&[("database/migrations/1.php", "Schema::create('sessions', $f);")], Some("sessions")),
+        (&[], None),
+    ] {
+        let project = TempProject::new(&[files, &[("artisan", "")]].concat());
+        project.check("--init").await;
+        let file = project.read("locklab.toml");
+        let expected = table.map(|table| format!(r#"ignore = ["{table}.payload"]"#));
+        assert_eq!(file.lines().find(|it| it.starts_with("ignore")), expected.as_deref());
+    }
+}

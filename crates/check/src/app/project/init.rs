@@ -27,6 +27,8 @@ const DETECTORS: [fn(&Folder) -> Option<Backend>; 6] =
     [python::detect, rails::detect, laravel::detect, spring::detect, go::detect, node::detect];
 /// Deep enough for `apps/api`.
 const DEPTH_MAX: usize = 2;
+const REDIS_REMARK: &str =
+    "Connect to REDIS_URL, and listen on PORT. If the address of Redis is fixed, set `redis-port`.";
 const OPERATIONS: &str = r#"
 # `locklab check-app --record` needs no operation. Without that flag, it checks these against each other.
 [operations.checkout]
@@ -71,6 +73,10 @@ fn write(args: &CheckAppArgs) -> Result<String, String> {
     let home = library.unwrap_or(&backend).folder.clone();
     let db = if args.given.has("db") {
         args.db
+    } else if library.unwrap_or(&backend).setup.is_empty()
+        && database::has_only_redis(&home, &folders)
+    {
+        DatabaseKind::Redis
     } else {
         choose_database(&home, &mut backend.remarks).into()
     };
@@ -78,12 +84,15 @@ fn write(args: &CheckAppArgs) -> Result<String, String> {
         spring::add_profile(&mut backend, db.dialect());
         database::add_variables(&mut backend, db.dialect());
         database::add_setup(&mut backend, db.dialect());
+    } else {
+        database::add_variables(&mut backend, db.dialect());
+        REDIS_REMARK.clone_into(&mut backend.remarks[0]);
     }
     let migrator = library.unwrap_or(&backend);
     let text = file_text(&backend, migrator, db);
     let file = OpenOptions::new().write(true).create_new(true).open(NAME);
     match file.and_then(|mut file| file.write_all(text.as_bytes())) {
-        Ok(()) => Ok(instructions(&backend, migrator, &others)),
+        Ok(()) => Ok(instructions(&backend, migrator, &others, db)),
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => {
             Err(format!("{NAME} already exists, and was left unchanged"))
         }
@@ -114,19 +123,38 @@ fn file_text(backend: &Backend, migrator: &Backend, db: DatabaseKind) -> String 
         |pattern: &String| glob::glob(pattern).is_ok_and(|mut paths| paths.next().is_some());
     let inputs: Vec<String> = patterns.filter(has_match).map(|pattern| string(&pattern)).collect();
     let remarks: String = backend.remarks.iter().map(|remark| format!("# {remark}\n")).collect();
+    let data = if db.is_sql() {
+        format!(
+            "# Creates the tables and the seed data, such as the last unit of a product.\n{}\n\
+             # Reuses the seed until one of these files changes. List every file that the setup reads.\n\
+             # setup-inputs = [{}]\n{}",
+            key("setup", migrator, setup.as_ref(), "./migrate-and-seed.sh"),
+            inputs.join(", "),
+            backend.session_table.as_deref().map(ignored_sessions).unwrap_or_default(),
+        )
+    } else {
+        format!(
+            "# Makes Locklab's Redis answer at this port of localhost.\n# redis-port = 6379\n\n\
+             # Creates the seed data, such as the last unit of a product.\n{}\n",
+            key("setup", migrator, setup.as_ref(), "./seed.sh"),
+        )
+    };
     format!(
         "# `locklab check-app` reads this file.\n{remarks}db = \"{db}\"\n\n\
-         # A setup may drop tables, so nothing runs unless it is kept from your real servers.\n\
+         # A setup may delete data, so nothing runs unless it is kept from your real servers.\n\
          # That needs Linux. Elsewhere, pass --no-isolate.\n\
-         isolate = true\n\n\
-         # Creates the tables and the seed data, such as the last unit of a product.\n{}\n\
-         # Reuses the seed until one of these files changes. List every file that the setup reads.\n\
-         # setup-inputs = [{}]\n\n\
+         isolate = true\n\n{data}\n\
          # Each runs twice, in the foreground.\n{}\n{}\n{OPERATIONS}",
-        key("setup", migrator, setup.as_ref(), "./migrate-and-seed.sh"),
-        inputs.join(", "),
         key("serve", backend, backend.serve.as_ref(), "./server --port $PORT"),
         key("worker", backend, backend.worker.as_ref(), "./worker"),
+    )
+}
+
+fn ignored_sessions(table: &str) -> String {
+    format!(
+        "\n# Each page view saves its URL in the session, so any two requests race there.\n\
+         # With this line, no race on a session's contents is found.\nignore = [{}]\n",
+        string(&format!("{table}.payload"))
     )
 }
 
@@ -135,7 +163,12 @@ fn string(text: &str) -> String {
     serde_json::Value::from(text).to_string()
 }
 
-fn instructions(backend: &Backend, migrator: &Backend, others: &[Backend]) -> String {
+fn instructions(
+    backend: &Backend,
+    migrator: &Backend,
+    others: &[Backend],
+    db: DatabaseKind,
+) -> String {
     let name = |backend: &Backend| match backend.folder.0.as_str() {
         "" => format!("this {} project", backend.framework),
         path => format!("the {} project in {path}", backend.framework),
@@ -152,6 +185,7 @@ fn instructions(backend: &Backend, migrator: &Backend, others: &[Backend]) -> St
     );
     lines.extend(backend.remarks.iter().cloned());
     lines.push(match migrator.setup[..] {
+        [] if !db.is_sql() => "If your application needs seed data, fill in `setup`.".to_owned(),
         [] => "Found no command to migrate the database: fill in `setup`, with your seed data."
             .to_owned(),
         _ => "Add your seed data to `setup`.".to_owned(),

@@ -19,7 +19,7 @@ pub(super) struct Backend {
     pub framework: &'static str,
     pub folder: Folder,
     pub confidence: Confidence,
-    /// What the project must do to use the test servers.
+    /// What the project must do to use the test servers. The first says how it connects.
     pub remarks: Vec<String>,
     /// The commands of the setup, in order.
     pub setup: Vec<String>,
@@ -29,6 +29,8 @@ pub(super) struct Backend {
     pub inputs: Vec<String>,
     pub serve: Option<String>,
     pub worker: Option<String>,
+    /// The table of sessions, if every page view overwrites its row.
+    pub session_table: Option<String>,
     /// Shell assignments for every command.
     pub variables: Vec<String>,
 }

@@ -12,6 +12,15 @@ const POSTGRES: &str =
 const MYSQL: &str = "aiomysql asyncmy mariadb mysql mysql2 mysqlclient planetscale pymysql trilogy";
 const UNSUPPORTED: [&str; 7] =
     ["h2", "mongodb", "mongoose", "mssql", "sqlite", "sqlite3", "sqlserver"];
+/// With those above, and any name with `sql` or `mongo`, these show data outside of Redis.
+const OTHER_STORES: &str = "activerecord arangodb beanie boltdb bbolt cassandra clickhouse \
+    couchbase couchdb derby diesel doctrine drizzle duckdb dynamodb dynamoose ecto elasticsearch \
+    firebase firestore gocql gorm hibernate jdbc jpa knex kysely lowdb motor mybatis nedb neo4j \
+    odmantic oracle oracledb orm pdo peewee pg8000 pony prisma pynamodb pyodbc r2dbc rethinkdb \
+    sequel sequelize supabase surrealdb tedious tinydb typeorm";
+const REDIS_CLIENTS: &str = "aioredis bull bullmq coredis ioredis iovalkey jedis lettuce predis \
+    redigo redis redisson redix rq rueidis sidekiq valkey";
+const SOURCES_MAX: usize = 500;
 /// A line of configuration selects a database only with one of these.
 const KEYS: [&str; 8] =
     ["://", "adapter", "backends.", "client", "db_connection", "dialect", "image", "provider"];
@@ -22,6 +31,61 @@ const COMPOSE_FILES: [&str; 4] =
 /// The database of the first source that names exactly one: the framework's configuration, the
 /// variables, the libraries, and then Compose. Otherwise, it is the unsupported one, if any.
 pub(super) fn detect(folder: &Folder) -> Result<Dialect, Option<&'static str>> {
+    let mut unsupported = None;
+    for text in sources(folder) {
+        if let Some(dialect) = only_dialect(&text) {
+            return Ok(dialect);
+        }
+        if !names_any(&text, POSTGRES) {
+            unsupported =
+                unsupported.or(UNSUPPORTED.into_iter().find(|name| has_word(&text, name)));
+        }
+    }
+    Err(unsupported)
+}
+
+/// Whether `folder` has a Redis client, and no folder of the `project` has any other database.
+pub(super) fn has_only_redis(folder: &Folder, project: &[Folder]) -> bool {
+    let other_manifests = ["composer.json", "Cargo.toml", "mix.exs"].map(|name| folder.code(name));
+    let own = [&libraries(folder)[..], &other_manifests, &imports(folder)].concat();
+    let names_database = |text: String| {
+        [POSTGRES, MYSQL, OTHER_STORES].iter().chain(&UNSUPPORTED).any(|it| names_any(&text, it))
+            || ["sql", "mongo"].iter().any(|part| text.to_lowercase().contains(part))
+    };
+    let rest = sources(folder).into_iter().chain(project.iter().flat_map(libraries));
+    own.iter().any(|text| names_any(text, REDIS_CLIENTS))
+        && !own.into_iter().chain(rest).any(names_database)
+}
+
+/// The modules that its code imports. Python and Node have SQLite without a library.
+fn imports(folder: &Folder) -> Vec<String> {
+    let mut modules = Vec::new();
+    let files = [".py", ".js", ".mjs", ".ts"].into_iter().flat_map(|it| folder.files(it, 3));
+    for file in files.take(SOURCES_MAX) {
+        for line in folder.read(&file).lines().map(str::trim) {
+            let module = match line.split_once(' ') {
+                Some(("import", names)) if file.ends_with(".py") => Some(names),
+                Some(("from", rest)) => rest.split_once(" import ").map(|(name, _)| name),
+                _ => line.contains(":sqlite").then_some("sqlite"),
+            };
+            modules.extend(module.map(str::to_owned));
+        }
+    }
+    modules
+}
+
+fn libraries(folder: &Folder) -> [String; 5] {
+    [
+        python::libraries(folder),
+        folder.code("Gemfile"),
+        spring::libraries(folder),
+        go::libraries(folder),
+        node::libraries(folder),
+    ]
+}
+
+/// The texts that may name a database, the most reliable first.
+fn sources(folder: &Folder) -> Vec<String> {
     let root = Folder::default();
     let selecting = |text: String| {
         let text = text.to_lowercase();
@@ -43,26 +107,9 @@ pub(super) fn detect(folder: &Folder) -> Result<Dialect, Option<&'static str>> {
     let configuration = [settings.collect::<Vec<_>>().join("\n")].into_iter().chain(variables);
     // Laravel has its default there, which its variables override.
     let configuration = configuration.chain([folder.code("config/database.php")]);
-    let libraries = [
-        python::libraries(folder),
-        folder.code("Gemfile"),
-        spring::libraries(folder),
-        go::libraries(folder),
-        node::libraries(folder),
-    ];
     let compose =
         [folder, &root].into_iter().flat_map(|it| COMPOSE_FILES.map(|name| it.code(name)));
-    let mut unsupported = None;
-    for text in configuration.map(selecting).chain(libraries).chain(compose.map(selecting)) {
-        if let Some(dialect) = only_dialect(&text) {
-            return Ok(dialect);
-        }
-        if !names_any(&text, POSTGRES) {
-            unsupported =
-                unsupported.or(UNSUPPORTED.into_iter().find(|name| has_word(&text, name)));
-        }
-    }
-    Err(unsupported)
+    configuration.map(selecting).chain(libraries(folder)).chain(compose.map(selecting)).collect()
 }
 
 fn names_any(text: &str, names: &str) -> bool {

@@ -23,6 +23,7 @@ pub(super) fn detect(folder: &Folder) -> Option<Backend> {
         serve: folder.has("public").then(|| serve(folder)),
         worker: (has_queue && folder.has("app/Jobs"))
             .then(|| "php artisan queue:work --sleep 1".to_owned()),
+        session_table: session_table(folder),
         ..Backend::new(
             "Laravel",
             folder,
@@ -30,6 +31,35 @@ pub(super) fn detect(folder: &Folder) -> Option<Backend> {
             &["database/**/*.php", "bootstrap/cache/config.php"],
         )
     })
+}
+
+/// `None` unless the sessions are in the database.
+fn session_table(folder: &Folder) -> Option<String> {
+    let table = session_setting(folder, "table").unwrap_or_else(|| "sessions".to_owned());
+    let is_in_database = match session_setting(folder, "driver") {
+        Some(driver) => driver == "database",
+        // That is the default since Laravel 11, but an API may have no such table.
+        None => {
+            let migrations = Folder(format!("{}database/migrations/", folder.0));
+            migrations
+                .files(".php", 0)
+                .iter()
+                .any(|it| migrations.code(it).contains(&format!("'{table}'")))
+        }
+    };
+    is_in_database.then_some(table)
+}
+
+/// Evaluates `'key' => 'value'` or `'key' => env('NAME', 'default')` in `config/session.php`.
+fn session_setting(folder: &Folder, key: &str) -> Option<String> {
+    let variable = |name: &str| folder.variable(&[folder.first(&[".env", ".env.example"])?], name);
+    let code = folder.code("config/session.php").replace('"', "'").replace(char::is_whitespace, "");
+    let Some((_, value)) = code.split_once(&format!("'{key}'=>")) else {
+        return variable(&format!("SESSION_{}", key.to_uppercase()));
+    };
+    let mut strings = value.split(')').next()?.split('\'').skip(1).step_by(2);
+    let configured = if value.starts_with("env(") { variable(strings.next()?) } else { None };
+    configured.or_else(|| strings.next().map(str::to_owned))
 }
 
 /// Without a router script, PHP before 8.4 answers 404 to a route that ends like a file.

@@ -13,6 +13,14 @@ return new class extends Illuminate\Database\Migrations\Migration {
             $table->integer('available_at');
             $table->integer('created_at');
         });
+        Schema::create('sessions', function ($table) {
+            $table->string('id')->primary();
+            $table->foreignId('user_id')->nullable();
+            $table->string('ip_address')->nullable();
+            $table->text('user_agent')->nullable();
+            $table->longText('payload');
+            $table->integer('last_activity');
+        });
         Schema::create('accounts', function ($table) {
             $table->id();
             $table->integer('balance');
