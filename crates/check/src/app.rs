@@ -80,6 +80,10 @@ pub fn isolate(project: &Project) -> Result<Option<String>, String> {
         Err(Failure::Unavailable(cause)) if project.isolation == Isolation::Preferred => {
             Ok(Some(format!("Your commands are not isolated, and can reach any server: {cause}.")))
         }
+        Err(Failure::Unavailable(cause)) if project.redis_port.is_some() => Err(format!(
+            "cannot isolate your commands, which --redis-port needs: {cause}. Otherwise, make them \
+             use REDIS_URL, remove that option, and pass --no-isolate"
+        )),
         Err(Failure::Unavailable(cause) | Failure::Incomplete(cause)) => Err(format!(
             "cannot isolate your commands: {cause}. To run them without isolation, pass --no-isolate"
         )),

@@ -10,9 +10,9 @@ use crate::support::{
 /// These have their effect, or are rejected, in every check. A single command reports its unused keys
 /// without a list, as `--init` and `--example` do their flags.
 const ALWAYS_USED: &str = "--example --init --record --record-port --lockstep --files --setup --serve \
-    --worker --db --db-server --isolate --no-isolate --no-hooks --ignore --invariant --stub-reply \
+    --worker --db --db-server --isolate --no-isolate --redis-port --no-hooks --ignore --invariant --stub-reply \
     --strict --allow --accept --time --shard --patience --json --html --quiet --junit \
-    db setup serve worker files ignore invariants stub-replies allow strict isolate operations \
+    db setup serve worker files ignore invariants stub-replies allow strict isolate redis-port operations \
     run request headers json form";
 
 const PAY: &str = "[operations.pay]\nrun = 'a'\n[operations.ship]\nrun = 'a'";

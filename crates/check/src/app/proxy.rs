@@ -15,6 +15,7 @@ mod postgres_messages;
 mod postgres_values;
 pub(crate) mod public_relay;
 mod redis;
+pub(crate) mod redis_port;
 mod secret_scan;
 mod session;
 mod smtp;
@@ -31,10 +32,11 @@ use std::{
 
 use tokio::{
     net::{TcpListener, TcpStream},
+    sync::mpsc,
     task::JoinSet,
 };
 
-use self::socket::Peer;
+use self::{redis_port::RedisRouter, socket::Peer};
 use crate::app::{project::stub_reply::StubReply, proxy::socket_owner::Gates};
 use crate::{
     app::{
@@ -60,7 +62,7 @@ pub(crate) struct RedisServer {
 pub(crate) enum Protocol {
     Sql(Dialect),
     /// `None` if Redis is not installed.
-    Redis(Option<RedisServer>),
+    Redis(Option<RedisServer>, RedisRouter),
     /// To the application at this address.
     Http(SocketAddr),
     Stub(Arc<[StubReply]>, Gates),
@@ -77,10 +79,17 @@ pub(crate) async fn start(
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, 0)).await?;
     let address = listener.local_addr()?;
     let gate = gate.clone();
+    let (sender, mut routed) = mpsc::channel(1);
+    if let Protocol::Redis(_, router) = &protocol {
+        router.add_proxy(address, sender);
+    }
     tasks.spawn(async move {
         let mut connections = JoinSet::new();
         loop {
-            let accepted = listener.accept().await;
+            let accepted = tokio::select! {
+                accepted = listener.accept() => accepted,
+                Some(accepted) = routed.recv() => Ok(accepted),
+            };
             while connections.try_join_next().is_some() {}
             let caller = match (&protocol, &accepted) {
                 (Protocol::Stub(_, gates) | Protocol::Smtp(gates), Ok((_, peer))) => {
@@ -132,10 +141,10 @@ async fn relay(client: TcpStream, protocol: Protocol, session: &mut Session) -> 
                 Dialect::Mysql => mysql::relay(Peer::new(client), server, session).await,
             }
         }
-        Protocol::Redis(Some(RedisServer { address, password })) => {
+        Protocol::Redis(Some(RedisServer { address, password }), _) => {
             redis::relay(client, connect(address).await?, password, session).await
         }
-        Protocol::Redis(None) => Err(Closed::Unsupported(format!(
+        Protocol::Redis(None, _) => Err(Closed::Unsupported(format!(
             "connected to Redis, which is not installed. {}",
             prerequisites::hint(&[Package::Redis])
         ))),

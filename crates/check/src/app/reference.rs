@@ -88,9 +88,9 @@ fn keys(prefix: &str, describe: fn(&str) -> &'static str) -> String {
 
 fn project_key(name: &str) -> &'static str {
     match name {
-        "db" => "`\"postgres\"` or `\"mysql\"`, as `--db`.",
+        "db" => "`\"postgres\"`, `\"mysql\"` or `\"redis\"`, as `--db`.",
         "setup" => {
-            "The command that creates the tables and the seed, as `--setup`. It is required."
+            "The command that creates the tables and the seed, as `--setup`. An SQL database requires it."
         }
         "setup-inputs" => {
             "A list of glob patterns. Locklab reuses the seed until one of these files changes. It does not with `files`, `--db redis` or `--db-server`, or for a recording without `--record-port`."
@@ -114,6 +114,9 @@ fn project_key(name: &str) -> &'static str {
         }
         "allow-ports" => {
             "A list of the local ports that isolated commands may reach, as `--allow-port`."
+        }
+        "redis-port" => {
+            "The fixed port at which your application expects Redis, as `--redis-port`."
         }
         "operations" => "One table for each operation, such as `[operations.pay]`.",
         _ => panic!("describe the key `{name}`"),

@@ -58,6 +58,9 @@ pub(super) async fn with_outside_servers(
         isolation::forward(&mut forwarders, port, ("localhost".to_owned(), port)).await?;
     }
     let mut context = Context::new(project, listener.progress, listener.notice);
+    if let Some(port) = project.redis_port.filter(|_| isolation::is_active()) {
+        context.redis_router.listen(&mut forwarders, port).await?;
+    }
     context.files = Files::open(project)?.into();
     let mut listeners = Vec::new();
     if let Some(recording) = &project.recording {

@@ -188,6 +188,10 @@ impl Process {
         })
     }
 
+    pub(crate) fn leader(&self) -> Pid {
+        self.leader
+    }
+
     /// The ids of its processes.
     pub(crate) fn ids(&self) -> Vec<i32> {
         self.tree().into_iter().map(Pid::as_raw).collect()

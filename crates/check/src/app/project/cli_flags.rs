@@ -137,6 +137,11 @@ pub struct CheckAppArgs {
     #[arg(value_parser = number::between::<u16>(1, u16::MAX))]
     pub(crate) allow_port: Vec<u16>,
 
+    /// Make Locklab's Redis answer at this port of localhost, for an application whose address is
+    /// fixed. It needs isolation, which hides your own Redis
+    #[arg(long, value_name = "PORT", value_parser = number::between::<u16>(1, u16::MAX))]
+    pub(crate) redis_port: Option<u16>,
+
     /// Load no hooks into your commands. Source lines then need the stack trace of an injected error
     #[arg(long)]
     pub(crate) no_hooks: bool,

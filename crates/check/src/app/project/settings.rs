@@ -61,6 +61,7 @@ pub struct Project {
     pub(crate) secrets: Secrets,
     pub(crate) isolation: Isolation,
     pub(crate) allowed_ports: BTreeSet<u16>,
+    pub(crate) redis_port: Option<u16>,
     /// Only Redis needs none.
     pub(crate) setup: Option<OsString>,
     pub(crate) setup_inputs: Vec<glob::Pattern>,
@@ -161,14 +162,20 @@ impl Project {
             return Err("an invariant is an SQL query, but `db` is redis. Remove it".to_owned());
         }
 
+        let redis_port = args.redis_port.or(file.redis_port.map(u16::from));
         let isolation = match file.isolate {
             _ if args.no_isolate => Isolation::Off,
             _ if args.isolate => Isolation::Required,
             Some(true) => Isolation::Required,
+            None if has_file && redis_port.is_some() => Isolation::Required,
             None if has_file => Isolation::Preferred,
             Some(false) | None => Isolation::Off,
         };
         let ports = file.allow_ports.into_iter().map(u16::from);
+        let allowed_ports = ports.chain(args.allow_port.iter().copied()).collect();
+        if let Some(port) = redis_port {
+            check_redis_port(port, isolation, &allowed_ports)?;
+        }
 
         if let Some(url) = &db_server {
             secrets.add_login(&url.user, &url.password);
@@ -178,7 +185,8 @@ impl Project {
             db_server,
             secrets,
             isolation,
-            allowed_ports: ports.chain(args.allow_port.iter().copied()).collect(),
+            allowed_ports,
+            redis_port,
             setup,
             setup_inputs: file.setup_inputs.into_iter().map(|it| it.0).collect(),
             serve,
@@ -251,6 +259,26 @@ impl Project {
     pub(crate) fn severity(&self, verdict: Verdict) -> Severity {
         verdict.severity(self.is_strict, &self.allowed)
     }
+}
+
+fn check_redis_port(
+    port: u16,
+    isolation: Isolation,
+    allowed: &BTreeSet<u16>,
+) -> Result<(), String> {
+    if isolation == Isolation::Off {
+        return Err(format!(
+            "--redis-port and `redis-port` need isolation, or your commands would reach your real \
+             Redis at port {port}. Pass --isolate, or remove the option and use REDIS_URL"
+        ));
+    }
+    if allowed.contains(&port) {
+        return Err(format!(
+            "port {port} cannot lead both to Locklab's Redis (--redis-port) and to your own \
+             server. Remove it from --allow-port and `allow-ports`"
+        ));
+    }
+    Ok(())
 }
 
 /// Where the operations come from.

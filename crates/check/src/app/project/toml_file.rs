@@ -57,6 +57,7 @@ pub(crate) struct ProjectFile {
     pub jobs: Option<Jobs>,
     pub isolate: Option<bool>,
     pub allow_ports: Vec<NonZeroU16>,
+    pub redis_port: Option<NonZeroU16>,
     operations: BTreeMap<Spanned<String>, OperationTable>,
     #[serde(skip)]
     pub summary: FileSummary,

@@ -18,20 +18,52 @@ pub(crate) fn has_socket(process: i32, port: u16) -> bool {
 
 /// Those among a process and its descendants that have the socket with this local port.
 pub(crate) fn owners(process: i32, port: u16) -> Vec<Pid> {
+    holders(Pid::from_raw(process), |socket| socket.local_port == port)
+}
+
+/// The processes of this check that have the connection between these ports. Connections to
+/// different servers may share a local port.
+pub(super) fn clients(local_port: u16, remote_port: u16) -> Vec<Pid> {
+    holders(Pid::this(), |it| it.local_port == local_port && it.remote_port == remote_port)
+}
+
+/// The ports at which any process listens. Without `/proc`, there are none.
+pub(crate) fn listening_ports() -> Vec<u16> {
+    sockets(Pid::this()).iter().filter(|it| it.is_listening).map(|it| it.local_port).collect()
+}
+
+/// A row of `/proc/net/tcp`.
+struct Socket {
+    local_port: u16,
+    remote_port: u16,
+    is_listening: bool,
+    inode: u64,
+}
+
+impl Socket {
+    fn parse(row: &str) -> Option<Self> {
+        let port = |address: &str| u16::from_str_radix(address.rsplit_once(':')?.1, 16).ok();
+        let mut fields = row.split_ascii_whitespace();
+        Some(Self {
+            local_port: port(fields.nth(1)?)?,
+            remote_port: port(fields.next()?)?,
+            is_listening: fields.next()? == "0A",
+            inode: fields.nth(5)?.parse().ok()?,
+        })
+    }
+}
+
+/// The TCP sockets in the network namespace of a process.
+fn sockets(process: Pid) -> Vec<Socket> {
     let tables = ["tcp", "tcp6"]
         .map(|name| fs::read_to_string(format!("/proc/{process}/net/{name}")).unwrap_or_default());
-    let suffix = format!(":{port:04X}");
-    let inode = |line: &str| {
-        let mut fields = line.split_whitespace();
-        fields
-            .nth(1)?
-            .ends_with(&suffix)
-            .then(|| fields.nth(7))?
-            .map(|inode| format!("socket:[{inode}]"))
-    };
-    let sockets: Vec<String> =
-        tables.iter().flat_map(|table| table.lines()).filter_map(inode).collect();
-    let mut processes = process_group::with_descendants(Pid::from_raw(process));
+    tables.iter().flat_map(|table| table.lines()).filter_map(Socket::parse).collect()
+}
+
+fn holders(root: Pid, is_wanted: impl Fn(&Socket) -> bool) -> Vec<Pid> {
+    let wanted = sockets(root).into_iter().filter(is_wanted);
+    let sockets = Vec::from_iter(wanted.map(|socket| format!("socket:[{}]", socket.inode)));
+    let mut processes = process_group::with_descendants(root);
     processes.retain(|process| {
         let files = fs::read_dir(format!("/proc/{process}/fd")).into_iter().flatten().flatten();
         files

@@ -15,7 +15,7 @@ use tokio::time::{self, Duration};
 use crate::{
     app::{
         project::settings::Project,
-        proxy::gate::Gate,
+        proxy::{gate::Gate, redis_port::RedisRouter},
         testbed::{
             context::Context,
             environment::{Addresses, Environment, REMOVED},
@@ -37,6 +37,8 @@ use crate::{
 /// Below the ephemeral ports, which any connection may take while the application starts.
 const APP_PORTS: std::ops::Range<u16> = 12_000..30_000;
 
+const DEFAULT_REDIS_PORT: u16 = 6379;
+
 /// Rails and its configuration of Puma read this variable.
 const PIDFILE: &str = "PIDFILE";
 
@@ -56,6 +58,7 @@ pub(crate) struct Commands<'a> {
     pub project: &'a Project,
     pub environment: Environment,
     pub gate: Gate,
+    pub redis_router: &'a RedisRouter,
     /// Has the pid files, which a killed server cannot remove itself.
     pub pid_folder: Option<TempFolder>,
     /// Replaces `TMPDIR`.
@@ -80,7 +83,8 @@ impl Commands<'_> {
         }
         let gate = self.gate.clone();
         let on_exit = move || gate.notify();
-        Process::spawn_without(command, &variables, &REMOVED, on_exit).map_err(|error| {
+        let spawn = || Process::spawn_without(command, &variables, &REMOVED, on_exit);
+        self.redis_router.add_command(identity.at.redis, spawn).map_err(|error| {
             Inconclusive::new(format!(
                 "cannot start {}: {error}. Check its path, and that it is executable",
                 command[0].display()
@@ -220,14 +224,18 @@ pub(super) fn advice_on_exit(process: &Process, status: ExitStatus) -> &'static 
 
 /// The connections that isolation has refused, and how to allow them.
 pub(crate) fn refusals() -> Option<String> {
-    let refused = isolation::refused().into_iter().filter(|it| !GIVEN.lock().contains(&it.port()));
-    let refused = list(refused.map(|it| it.to_string()).collect());
-    (!refused.is_empty()).then(|| {
-        format!(
-            "a connection to {refused}. Point it at Locklab's variables, or allow a local port with \
-             --allow-port"
-        )
-    })
+    let mut refused = isolation::refused();
+    refused.retain(|it| !GIVEN.lock().contains(&it.port()));
+    // To allow that port would lead the commands to the user's real Redis.
+    let advice = if refused.contains(&(Ipv4Addr::LOCALHOST, DEFAULT_REDIS_PORT).into()) {
+        format!("pass --redis-port {DEFAULT_REDIS_PORT}, so that Locklab's Redis answers there")
+    } else {
+        "name a local port with --redis-port if it is that of Redis, and else with --allow-port"
+            .to_owned()
+    };
+    let refused = list(refused.iter().map(ToString::to_string).collect());
+    (!refused.is_empty())
+        .then(|| format!("a connection to {refused}. Point it at Locklab's variables, or {advice}"))
 }
 
 /// Tells of refused connections during `work`, which may retry them for minutes.

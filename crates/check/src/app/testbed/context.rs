@@ -11,7 +11,7 @@ use tokio::time::{self, Instant};
 use crate::{
     app::{
         project::settings::Project,
-        proxy::socket_owner::Gates,
+        proxy::{redis_port::RedisRouter, socket_owner::Gates},
         testbed::{database::external::ExternalServer, files::Files, hooks::Hooks},
     },
     engine::inconclusive::{Fallible, inconclusive},
@@ -26,6 +26,7 @@ pub(crate) struct Context<'a> {
     /// The folders of `files`.
     pub files: RefCell<Files>,
     pub gates: Gates,
+    pub redis_router: RedisRouter,
     hooks: OnceCell<Option<Hooks>>,
     progress: &'a dyn Fn(String),
     notice: &'a dyn Fn(&str),
@@ -51,6 +52,7 @@ impl<'a> Context<'a> {
             public_address: None,
             files: RefCell::default(),
             gates: Gates::default(),
+            redis_router: RedisRouter::default(),
             hooks: OnceCell::new(),
             progress,
             notice,

@@ -91,6 +91,7 @@ impl<'a> Testbed<'a> {
             commands: Commands {
                 project,
                 environment,
+                redis_router: &context.redis_router,
                 hooks: None,
                 temp_folder: None,
                 pid_folder: pid_folder(project)?,
@@ -156,7 +157,7 @@ impl<'a> Testbed<'a> {
             async |protocol| proxy::start(&mut self.proxies, protocol, gate, slot).await;
         Ok(Addresses {
             database: start(Protocol::Sql(project.db.dialect())).await?,
-            redis: start(Protocol::Redis(redis)).await?,
+            redis: start(Protocol::Redis(redis, self.context.redis_router.clone())).await?,
             stub: start(Protocol::Stub(
                 Arc::clone(&project.stub_replies),
                 self.context.gates.clone(),
