@@ -3,13 +3,17 @@
 use std::ffi::OsStr;
 
 use tokio::{
-    net::TcpStream,
+    net::{TcpSocket, TcpStream},
     time::{self, Instant},
 };
 
 use crate::{
     app::{
-        testbed::commands::{Commands, Identity, advice_on_exit},
+        proxy::socket_owner,
+        testbed::{
+            commands::{Commands, Identity, advice_on_exit},
+            environment::Addresses,
+        },
         waits,
     },
     engine::{flags::seconds, inconclusive::Fallible, process_group::Process},
@@ -23,7 +27,7 @@ pub(super) async fn start(
 ) -> Fallible<Process> {
     let app = commands.spawn_shell(serve, identity)?;
     let deadline = Instant::now() + commands.project.patience;
-    while TcpStream::connect(identity.at.app).await.is_err() {
+    while !is_listening(identity.at).await? {
         let reason = match app.status() {
             Some(status) => format!(
                 "the application exited before it listened ({status}). {}",
@@ -42,4 +46,20 @@ pub(super) async fn start(
         return Err(commands.explain(&reason, &[("application", &app)]).await);
     }
     Ok(app)
+}
+
+/// Connects only where the system lists no sockets, because an empty connection ends some servers.
+async fn is_listening(at: Addresses) -> Fallible<bool> {
+    let ports = socket_owner::listening_ports();
+    // A list that works has Locklab's own listeners.
+    if ports.is_empty() {
+        return Ok(TcpStream::connect(at.app).await.is_ok());
+    }
+    if !ports.contains(&at.app.port()) {
+        return Ok(false);
+    }
+    // The list does not tell whether an IPv6 socket also serves 127.0.0.1.
+    let socket = TcpSocket::new_v4()?;
+    socket.set_reuseaddr(true)?;
+    Ok(socket.bind(at.app).is_err())
 }
