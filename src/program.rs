@@ -9,6 +9,7 @@ use std::{
     thread,
 };
 
+use clap::CommandFactory;
 use parking_lot::Mutex;
 use tokio::{
     runtime::{Builder, Runtime},
@@ -18,9 +19,9 @@ use tokio_util::sync::CancellationToken;
 use tracing::Level;
 
 use self::invocation::Invocation;
-use locklab_cli::{Cli, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat};
+use locklab_cli::{Cli, Config, EXIT_FAILURE, EXIT_USAGE, LogFormat, PitfallsArgs};
 use locklab_lab::http_client;
-use locklab_scenarios::{ScenarioError, check, check_app, run_anomalies};
+use locklab_scenarios::{ScenarioError, check, check_app, run_anomalies, run_pitfalls};
 use locklab_server::{
     manual_page, run_server, scenario, server::ServerError, signals::Signals, telemetry,
 };
@@ -44,7 +45,7 @@ pub fn run() -> ExitCode {
         writeln!(io::stderr(), "locklab: {error}").ok();
         return EXIT_USAGE.into();
     }
-    let (cli, matches) = match Cli::read_with(&[check::command(), check_app::command()]) {
+    let (cli, matches) = match Cli::read_with(&extra_commands()) {
         Ok(parsed) => parsed,
         Err(clap_error) => {
             clap_error.print().ok();
@@ -76,7 +77,12 @@ pub fn run() -> ExitCode {
 /// The definition of the command line, with every subcommand.
 #[must_use]
 pub fn command_line() -> clap::Command {
-    Cli::command_line_with(&[check::command(), check_app::command()])
+    Cli::command_line_with(&extra_commands())
+}
+
+/// The subcommands that the public [`locklab_cli::Command`] has no variant for.
+fn extra_commands() -> [clap::Command; 3] {
+    [check::command(), check_app::command(), PitfallsArgs::command()]
 }
 
 /// The minimum number of threads: runtime workers, and blocking threads for file I/O.
@@ -140,6 +146,10 @@ async fn run_command(invocation: Invocation<'_>, config: &Config) -> ExitCode {
         }
         Invocation::Anomaly(args) => {
             let run = async |config: &Config| run_anomalies(config, args).await;
+            run_scenario(config, REPORT_TIMEOUT, run).await
+        }
+        Invocation::Pitfalls(args) => {
+            let run = async |config: &Config| run_pitfalls(config, args).await;
             run_scenario(config, REPORT_TIMEOUT, run).await
         }
         Invocation::Scenario(requested) => {

@@ -2,7 +2,7 @@
 
 use clap::ArgMatches;
 
-use locklab_cli::{Command, CompletionsArgs, ManArgs, MemberArgs, Scenario};
+use locklab_cli::{Command, CompletionsArgs, ManArgs, MemberArgs, PitfallsArgs, Scenario};
 use locklab_scenarios::{check, check_app};
 
 pub(super) enum Invocation<'a> {
@@ -12,6 +12,7 @@ pub(super) enum Invocation<'a> {
     Check(&'a ArgMatches),
     CheckApp(&'a ArgMatches),
     Anomaly(&'a ArgMatches),
+    Pitfalls(&'a ArgMatches),
     Scenario(&'a Scenario),
     Completions(&'a CompletionsArgs),
     Man(&'a ManArgs),
@@ -24,6 +25,7 @@ impl<'a> Invocation<'a> {
             (Some((check::NAME, args)), _) => Self::Check(args),
             (Some((check_app::NAME, args)), _) => Self::CheckApp(args),
             (Some(("anomaly", args)), _) => Self::Anomaly(args),
+            (Some((PitfallsArgs::NAME, args)), _) => Self::Pitfalls(args),
             (_, None | Some(Command::Serve)) => Self::Serve,
             (_, Some(Command::Member(args))) => Self::Member(args),
             (_, Some(Command::Scenario(scenario))) => Self::Scenario(scenario),

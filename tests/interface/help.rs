@@ -27,7 +27,7 @@ fn help_lists_the_main_commands_first_and_no_plumbing() {
             }
         }
         assert_eq!(listed[..3], ["serve", "advise", "check"], "{help}");
-        listed.extend(["completions", "healthcheck", "man", "run-all"]);
+        listed.extend(["completions", "healthcheck", "man"]);
         listed.sort_unstable();
         let mut expected = subcommands();
         expected.sort();

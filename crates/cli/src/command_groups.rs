@@ -6,12 +6,14 @@ use clap::Command;
 const MAIN: [&str; 6] = ["serve", "advise", "check", "check-app", "compare", "choose-ttl"];
 
 /// The demonstrations. Related ones share a line.
-const DEMONSTRATIONS: [(&[&str], &str); 5] = [
+const DEMONSTRATIONS: [(&[&str], &str); 7] = [
     (&["oversell", "retry"], "Clients race for limited stock"),
+    (&["pitfalls"], "Why SETNX, EXPIRE and DEL make an unsafe lock"),
     (&["pause", "crash", "deadlock"], "A lock holder pauses, dies or deadlocks"),
     (&["failover", "partition", "nemesis"], "Servers and networks fail"),
     (&["anomaly", "charge"], "SQL mistakes, and reserving before payment"),
     (&["leader"], "Leader election"),
+    (&["run-all"], "Run oversell, deadlock, crash and retry"),
 ];
 
 /// Sets a help template that lists these commands. The man pages and completions have all others.

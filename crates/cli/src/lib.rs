@@ -19,6 +19,7 @@ mod nemesis;
 mod output;
 mod parsers;
 mod partition;
+mod pitfalls;
 mod race;
 mod redis;
 mod run_all;
@@ -53,6 +54,8 @@ pub use self::nemesis::{FaultName, NemesisArgs};
 pub use self::output::OutputArgs;
 pub use self::parsers::{each_once, name};
 pub use self::partition::{How, PartName, PartitionArgs, Via};
+#[doc(hidden)]
+pub use self::pitfalls::{Pitfall, PitfallsArgs};
 pub use self::race::{
     CrashArgs, DeadlockArgs, Expect, OversellArgs, PauseArgs, RetryArgs, RunArgs,
 };

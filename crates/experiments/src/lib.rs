@@ -18,6 +18,7 @@ mod nemesis;
 mod oversell;
 mod partition;
 mod pause;
+mod pitfalls;
 mod retry_comparison;
 mod run_all;
 
@@ -35,7 +36,7 @@ use self::harness::{
     progress::Progress, record_versions, stall::StallMonitor, until,
 };
 use futures_util::future::LocalBoxFuture;
-use locklab_cli::{AnomalySelection, Config, Scenario};
+use locklab_cli::{AnomalySelection, Config, PitfallsArgs, Scenario};
 
 /// How a command shows its progress and its report.
 pub mod output {
@@ -100,5 +101,20 @@ pub fn run_anomalies<'a>(
             .map_err(|error| ScenarioError::Usage(error.to_string()))?;
         let scenario: LocalBoxFuture<'_, _> = Box::pin(anomaly::run(config, names));
         print_report(config, &report, scenario).await
+    })
+}
+
+/// Like [`run`] for `locklab pitfalls`, which [`Scenario`] has no variant for.
+#[doc(hidden)]
+pub fn run_pitfalls<'a>(
+    config: &'a Config,
+    matches: &'a clap::ArgMatches,
+) -> LocalBoxFuture<'a, Result<u8, ScenarioError>> {
+    Box::pin(async move {
+        let args: PitfallsArgs = clap::FromArgMatches::from_arg_matches(matches)
+            .map_err(|error| ScenarioError::Usage(error.to_string()))?;
+        let context = RunContext { config: config.clone(), host: None };
+        let scenario: LocalBoxFuture<'_, _> = Box::pin(pitfalls::run(&context, &args));
+        print_report(config, &args.run.report, scenario).await
     })
 }

@@ -59,7 +59,7 @@ impl Report {
     /// What happened with each strategy, in the scenarios that are about a wait and not about sales.
     pub(crate) fn waits(&self) -> Vec<String> {
         let cause = match self.scenario {
-            "crash" => "the holder was killed, and ",
+            "crash" | "pitfalls" => "the holder was killed, and ",
             "deadlock" => "",
             _ => return Vec::new(),
         };

@@ -7,11 +7,11 @@ pub mod check_app;
 mod check_command;
 mod ci_output;
 
-#[doc(hidden)]
-pub use locklab_experiments::run_anomalies;
 pub use locklab_experiments::{
     Doing, ONCE, ProgressHandle, ScenarioError, carry_out, choose, decision, run,
 };
+#[doc(hidden)]
+pub use locklab_experiments::{run_anomalies, run_pitfalls};
 
 // Former names, kept for compatibility. Do not use them in new code.
 #[doc(hidden)]

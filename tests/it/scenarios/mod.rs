@@ -9,6 +9,7 @@ mod failover;
 mod leader;
 mod nemesis;
 mod partition;
+mod pitfalls;
 mod race_scenarios;
 mod report_text;
 mod stall;

@@ -3,13 +3,14 @@
 
 use std::sync::Arc;
 
+use clap::Parser;
 use futures_util::future::LocalBoxFuture;
 use tokio::time::{self, Duration};
 use tokio_util::sync::CancellationToken;
 
 use super::progress::ProgressHandle;
-use crate::{RunContext, ScenarioError, crash, deadlock, oversell, pause};
-use locklab_cli::{Config, Scenario};
+use crate::{RunContext, ScenarioError, crash, deadlock, oversell, pause, pitfalls};
+use locklab_cli::{Config, PitfallsArgs, Scenario};
 use locklab_lab::Lab;
 use locklab_report::Report;
 
@@ -35,7 +36,6 @@ pub fn carry_out<'a>(
 ) -> LocalBoxFuture<'a, Result<Report, ScenarioError>> {
     Box::pin(async move {
         let quiet = [command, &["--quiet".to_owned()]].concat();
-        let scenario = Scenario::parse(&quiet)?;
         let reason = || match shutdown.is_cancelled() {
             true => "the server is shutting down".to_owned(),
             false => format!("races are limited to {} s", RACE_TIMEOUT.as_secs()),
@@ -44,7 +44,7 @@ pub fn carry_out<'a>(
         let stop = shutdown.child_token();
         config.stop = stop.clone();
         let context = RunContext { config, host: Some((Arc::clone(lab), watched.clone())) };
-        let run = run_scenario(&context, &scenario);
+        let run = run_scenario(&context, &quiet);
         tokio::pin!(run);
         let timed_out = async {
             time::timeout(RACE_TIMEOUT, stop.cancelled()).await.ok();
@@ -68,8 +68,12 @@ pub fn carry_out<'a>(
     })
 }
 
-async fn run_scenario(context: &RunContext, scenario: &Scenario) -> Result<Report, ScenarioError> {
-    match scenario {
+async fn run_scenario(context: &RunContext, command: &[String]) -> Result<Report, ScenarioError> {
+    if command.first().is_some_and(|name| name == PitfallsArgs::NAME) {
+        let args = PitfallsArgs::try_parse_from(command).map_err(|error| error.to_string())?;
+        return pitfalls::run(context, &args).await;
+    }
+    match &Scenario::parse(command)? {
         Scenario::Oversell(args) => oversell::run(context, args).await,
         Scenario::Crash(args) => crash::run(context, args).await,
         Scenario::Pause(args) => pause::run(context, args).await,

@@ -95,10 +95,11 @@ impl<'a> StrategyRace<'a> {
     fn new(report: &'a Report, part: &'a Part) -> Option<Self> {
         let (strategy, conditions) = subject(part)?;
         let runs = report.runs.0.iter().rev().filter(|run| run.strategy == strategy.row().name);
-        // A strategy may have several parts, so prefer the runs that this part recorded.
+        // A strategy may have several parts, so skip the runs that this part did not record.
         let records = part.evidence.iter().filter_map(|it| it["history"].as_array()).flatten();
         let orders: BTreeSet<&str> = records.filter_map(|it| it["order_id"].as_str()).collect();
         let is_own = |run: &Run| run.entries.iter().any(|it| orders.contains(&*it.order_id));
+        let runs = runs.filter(|run| orders.is_empty() || run.entries.is_empty() || is_own(run));
         let run = runs.max_by_key(|run| (is_own(run), run.units_oversold, run.lost_updates));
         let timelines = part.pictures.iter().filter_map(|picture| match picture {
             Picture::Timeline(timeline) => Some(timeline.clone()),
@@ -133,6 +134,11 @@ impl<'a> StrategyRace<'a> {
 
     fn is_sorted(&self) -> bool {
         self.has_condition("sorted")
+    }
+
+    /// Whether the lock was left without a TTL. Nothing is then sold, so there is no outcome.
+    fn is_stuck(&self) -> bool {
+        self.has_condition("stuck")
     }
 
     fn protocol(&self) -> Protocol {
@@ -199,6 +205,9 @@ impl<'a> StrategyRace<'a> {
 
     /// The CSS class and the text of the verdict.
     fn verdict(&self) -> (&'static str, String) {
+        if self.is_stuck() {
+            return ("wrong", "Locked forever".to_owned());
+        }
         let Some(outcome) = self.outcome() else {
             return ("not-passed", "Not measured".to_owned());
         };
@@ -218,14 +227,16 @@ impl<'a> StrategyRace<'a> {
     /// The wait time in words, if that is what the race measures, and whether it was long.
     fn wait(&self) -> Option<(String, bool)> {
         let (words, median_ms) = self.part.wait()?;
-        // Sorted locks take turns, which includes the scenario's own pauses.
-        let is_long = median_ms >= LONG_MS && !self.is_sorted();
+        // Sorted locks take turns, which includes the scenario's own pauses. And beside a stuck
+        // lock, the wait for a TTL is the fix.
+        let is_long = median_ms >= LONG_MS && !self.is_sorted() && self.scenario != "pitfalls";
         Some((words.replace("{}", &duration((median_ms * 1e6) as u64)), is_long))
     }
 
     fn why(&self) -> String {
         match self.outcome() {
             Some(outcome) => explanation::of(self, outcome).to_owned(),
+            None if self.is_stuck() => explanation::STUCK.to_owned(),
             None => {
                 let failed = self.part.checks.iter().find(|check| check.met != CheckResult::Yes);
                 failed.map_or_else(|| "Nothing was sold.".to_owned(), |it| sentence(&it.seen))

@@ -109,6 +109,8 @@ fn event(lane: &str, label: &str) -> String {
         "holds the row lock" => format!("{who} acquires the row lock{on}"),
         "killed" | "paused" | "partitioned" | "selling" => format!("{who} is {label}"),
         "resumes" | "resumed" => format!("{who} resumes"),
+        "gives up" => format!("{who} gives up"),
+        "deletes the lock" | "leaves the lock" => format!("{who} {label} that another buyer holds"),
         "resigned" => format!("{who} resigns"),
         "primary" => format!("{who} now accepts writes"),
         "fault active" => "a fault is injected".to_owned(),

@@ -12,8 +12,12 @@ use locklab_shop::strategy::{Family, StrategyId};
 /// so their timelines do not show the cause.
 const EXPLAINED: [&str; 4] = ["oversell", "crash", "pause", "deadlock"];
 
+pub const STUCK: &str = "The first buyer was killed between `SETNX` and `PEXPIRE`. Its lock has no \
+    TTL, and blocks every buyer until someone deletes it.";
+
 pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
     let cause = match outcome {
+        _ if raced.scenario == "pitfalls" && raced.part.is_met() => Some(pitfall(raced)),
         _ if !EXPLAINED.contains(&raced.scenario) => None,
         LockOutcome::SoldTwice | LockOutcome::LostUpdates => failure(raced),
         LockOutcome::RefusedLateWrite if raced.strategy.row().has_fencing_token() => Some(
@@ -34,6 +38,19 @@ pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
         }
         LockOutcome::SoldExactly => "No unit was sold more than once.",
     })
+}
+
+fn pitfall(raced: &StrategyRace<'_>) -> &'static str {
+    if has_mark(raced, KILLED) {
+        "One command created the lock together with its TTL. The killed buyer's lock expired, and \
+         the next buyer was served."
+    } else if raced.has_condition("lock_deleted") {
+        "The first buyer's `DEL` freed the second buyer's lock. The third buyer got in, and both \
+         bought the last unit."
+    } else {
+        "The first buyer's release found another buyer's token, and deleted nothing. The third \
+         buyer stayed out."
+    }
 }
 
 fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {

@@ -84,7 +84,10 @@ fn covers(layout: &Layout<'_>, mark: &Mark, (from, until): (i32, i32)) -> bool {
 fn take_waits(layout: &Layout<'_>, lane: &Lane, marks: &mut Vec<Mark>) -> Vec<(i32, i32)> {
     let waits = marks.iter().filter(|mark| mark.letter == WAITING).filter_map(|mark| {
         let starts = lane.spans.iter().map(|span| span.from_ns);
-        Some((layout.x(mark.at_ns), layout.x(starts.filter(|ns| *ns >= mark.at_ns).min()?)))
+        let granted_ns = starts.filter(|ns| *ns >= mark.at_ns).min();
+        // A buyer that never gets the lock waits until its next event.
+        let next_ns = marks.iter().map(|next| next.at_ns).find(|ns| *ns > mark.at_ns);
+        Some((layout.x(mark.at_ns), layout.x(granted_ns.or(next_ns)?)))
     });
     let waits = waits.collect();
     marks.retain(|mark| mark.letter != WAITING);
