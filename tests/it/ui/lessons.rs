@@ -140,3 +140,21 @@ async fn slow_work_is_fixed_by_renewal() {
     let lesson = Lesson::run(&Server::start(&[]), "long-work&ttl=2s&work=2500ms").await;
     lesson.assert_cards([&[">Oversold by 1<"], &["lock=watchdog", "renews its lock"]]);
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn both_bugs_of_naive_are_fixed_by_safe() {
+    let server = Server::start(&[]);
+    let lesson = Lesson::run(&server, "missing-ttl").await;
+    lesson.assert_cards([
+        &["lock=naive", ">Locked forever<", ">killed<", ">gives up<"],
+        &["lock=safe", ">The next buyer waited ", ">TTL expires<"],
+    ]);
+    let lesson = Lesson::run(&server, "late-release").await;
+    lesson.assert_cards([
+        &["lock=naive", ">Oversold by 1<", ">deletes the lock<"],
+        &["lock=safe", ">No oversell<", ">leaves the lock<"],
+    ]);
+    assert_eq!(lesson.lanes(1), ["first buyer", "second buyer", "third buyer"]);
+}

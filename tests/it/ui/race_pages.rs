@@ -169,6 +169,8 @@ async fn a_lesson_fits_one_screen() {
 async fn exhaustive_every_lesson_fits_one_screen() {
     assert_lessons_fit(&[
         ("no-lock", "read the same stock before any"),
+        ("missing-ttl", "Its lock has no TTL"),
+        ("late-release", "freed the second buyer's lock"),
         ("long-work", "expired while its holder was still working"),
         ("pause", "could not renew its lock"),
         ("crash", "never released its lock"),
@@ -202,7 +204,7 @@ async fn assert_lessons_fit(lessons: &[(&str, &str)]) {
         assert!(displayed.as_str().unwrap().contains(explanation), "{lesson}: {displayed}");
         assert_eq!(
             edges(".large .pause", "top").await.len(),
-            if lesson == "pause" { 2 } else { 0 }
+            if ["pause", "late-release"].contains(&lesson) { 2 } else { 0 }
         );
         for row in [".result", ".timeline", ".why", ".commands"] {
             let tops = edges(row, "top").await;

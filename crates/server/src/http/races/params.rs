@@ -154,7 +154,8 @@ fn text(time: Duration) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use locklab_cli::Scenario;
+    use clap::Parser;
+    use locklab_cli::{PitfallsArgs, Scenario};
     use strum::VariantArray;
 
     fn read(query: &str) -> Result<RaceRequest, Problem> {
@@ -168,7 +169,13 @@ mod tests {
             let name: &str = lesson.into();
             let request = read(&format!("lesson={name}")).unwrap();
             for command in request.commands() {
-                Scenario::parse(&command).unwrap_or_else(|error| panic!("{command:?}: {error}"));
+                let error = match &*command[0] {
+                    PitfallsArgs::NAME => {
+                        PitfallsArgs::try_parse_from(&command).err().map(|it| it.to_string())
+                    }
+                    _ => Scenario::parse(&command).err(),
+                };
+                assert_eq!(error, None, "{command:?}");
             }
         }
         let max = "lock=none&lock=atomic&buyers=200&stock=1000&work=10s&ttl=10s&retry=fifo&seed=7";
@@ -189,6 +196,7 @@ mod tests {
             "lesson=pause&buyers=3",
             "lesson=deadlock&lock=queue",
             "lesson=transaction&lock=safe",
+            "lesson=late-release&lock=atomic",
             "buyers=1",
             "buyers=201",
             "work=11s",

@@ -2,6 +2,7 @@
 
 use strum::{EnumString, IntoStaticStr, VariantArray};
 
+use locklab_cli::PitfallsArgs;
 use locklab_shop::strategy::{Family, StrategyId};
 
 pub const BUYERS_MAX: u64 = 200;
@@ -12,6 +13,8 @@ pub const LOCKS_MAX: usize = 4;
 #[strum(serialize_all = "kebab-case")]
 pub enum Lesson {
     NoLock,
+    MissingTtl,
+    LateRelease,
     LongWork,
     Pause,
     Crash,
@@ -47,6 +50,24 @@ impl Lesson {
                 command: &["oversell", "--expect=listed"],
                 locks: &["none", "safe"],
                 usual: MANY_BUYERS,
+            },
+            Self::MissingTtl => &LessonInfo {
+                title: "A lock without a TTL",
+                summary: "The holder of a naive lock dies between SETNX and EXPIRE.",
+                story: "A lock needs a TTL (time to live), in case its holder crashes. The naive \
+                    lock sets it with a second command. Here, the holder is killed after its first.",
+                command: &["pitfalls", "--part=missing-ttl"],
+                locks: &["naive", "safe"],
+                usual: &[("ttl", "500ms")],
+            },
+            Self::LateRelease => &LessonInfo {
+                title: "Releasing the wrong lock",
+                summary: "With a naive lock, a late DEL frees the next holder's lock.",
+                story: "The first buyer buys one of two units, and freezes past its TTL. It \
+                    releases the lock when a second buyer already holds it. Then a third arrives.",
+                command: &["pitfalls", "--part=late-release"],
+                locks: &["naive", "safe"],
+                usual: &[("ttl", "500ms")],
             },
             Self::LongWork => &LessonInfo {
                 title: "The lock expires mid-work",
@@ -121,6 +142,9 @@ impl Lesson {
     pub fn unmet_requirement(self, strategy: StrategyId) -> Option<&'static str> {
         let row = strategy.row();
         match self {
+            Self::MissingTtl | Self::LateRelease if !PitfallsArgs::supports(strategy) => {
+                Some("a lock in Redis")
+            }
             Self::Deadlock if !row.sells_carts => {
                 Some("a strategy that can sell several products in one purchase")
             }

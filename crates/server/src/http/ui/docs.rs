@@ -95,7 +95,7 @@ topics! {
             = include_str!("../../../load-tests.md"),
     }
     "See locks fail" {
-        "how-locks-fail.md": "Races, lease expiry, process pauses, deadlocks and Redlock.",
+        "how-locks-fail.md": "Races, SETNX, lease expiry, pauses, deadlocks, retries and Redlock.",
         "watching.md": "A demo for a class or a talk, with k6 and live charts.",
         "failover.md": "How a failover loses locks and sales.",
         "experiments.md": "Reproduce each failure with one command.",

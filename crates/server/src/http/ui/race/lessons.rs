@@ -79,6 +79,16 @@ fn sketch(lesson: Lesson) -> Markup {
             (2, 68, 68, "sold"),
             (4, 74, 74, "oversold"),
         ],
+        Lesson::MissingTtl => &[(1, 0, 86, "held"), (3, 14, 86, "waiting"), (1, 4, 4, "killed")],
+        Lesson::LateRelease => &[
+            (0, 0, 12, "held"),
+            (0, 14, 44, "paused"),
+            (2, 26, 44, "held"),
+            (2, 45, 78, "overlap"),
+            (4, 45, 66, "overlap"),
+            (4, 66, 66, "sold"),
+            (2, 78, 78, "oversold"),
+        ],
         Lesson::LongWork => &[
             (1, 0, 32, "held"),
             (1, 33, 56, "overlap"),
