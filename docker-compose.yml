@@ -32,7 +32,8 @@ x-hardened: &hardened
   pids_limit: 4096
 
 # For services that mount files of this checkout, which may be readable only by their owner (umask 077). They
-# run as root, with only the capability to bypass file permissions.
+# run as root, with only the capability to bypass file permissions. Under SELinux, the option `z` of each mount
+# relabels its files, so that containers may read them.
 x-reader: &reader
   <<: *hardened
   user: "0:0"
@@ -425,7 +426,7 @@ services:
       retries: 6
       start_period: 20s
     volumes:
-      - ./zookeeper.cfg:/conf/zoo.cfg:ro
+      - ./zookeeper.cfg:/conf/zoo.cfg:ro,z
       - zookeeper-data:/data
       - zookeeper-log:/datalog
     # The image declares a volume here.
@@ -516,9 +517,9 @@ services:
       retries: 6
       start_period: 10s
     volumes:
-      - ./prometheus.yml:/etc/prometheus/prometheus.yml:ro
+      - ./prometheus.yml:/etc/prometheus/prometheus.yml:ro,z
       # prometheus.yml loads the rules from this relative path.
-      - ./prometheus/rules:/etc/prometheus/prometheus/rules:ro
+      - ./prometheus/rules:/etc/prometheus/prometheus/rules:ro,z
       # The last two days of metrics survive a restart.
       - prometheus-data:/prometheus
     mem_limit: 1g
@@ -555,9 +556,9 @@ services:
       start_period: 20s
     volumes:
       # Mounted separately, to keep the image's other provisioning directories, which Grafana expects.
-      - ./grafana/provisioning/datasources:/etc/grafana/provisioning/datasources:ro
-      - ./grafana/provisioning/dashboards:/etc/grafana/provisioning/dashboards:ro
-      - ./grafana/dashboards:/etc/grafana/dashboards:ro
+      - ./grafana/provisioning/datasources:/etc/grafana/provisioning/datasources:ro,z
+      - ./grafana/provisioning/dashboards:/etc/grafana/provisioning/dashboards:ro,z
+      - ./grafana/dashboards:/etc/grafana/dashboards:ro,z
     # Everything is provisioned from the files above, so Grafana's database need not persist.
     tmpfs:
       - /var/lib/grafana:mode=0770,size=128m
@@ -598,7 +599,7 @@ services:
       app-cluster: *chosen
       prometheus: *healthy
     volumes:
-      - ./load-tests:/load-tests:ro
+      - ./load-tests:/load-tests:ro,z
     mem_limit: 1g
     # Each VU's connection takes a file descriptor.
     ulimits:

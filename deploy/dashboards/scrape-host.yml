@@ -2,7 +2,7 @@
 services:
   prometheus:
     volumes:
-      - ./target/dashboards/prometheus.yml:/etc/prometheus/prometheus.yml:ro
+      - ./target/dashboards/prometheus.yml:/etc/prometheus/prometheus.yml:ro,z
     labels:
       # Compose restarts a container for a new label, but not for a changed file.
       locklab.config: ${LOCKLAB_SCRAPE_CHECKSUM:-}

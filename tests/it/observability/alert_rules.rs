@@ -179,13 +179,13 @@ fn compose_defines_the_scraped_host_name() {
 fn compose_mounts_the_rules() {
     let volumes = &yaml("docker-compose.yml")["services"]["prometheus"]["volumes"];
     let is_mounted = |volume: String| volumes.as_array().unwrap().contains(&volume.into());
-    assert!(is_mounted("./prometheus.yml:/etc/prometheus/prometheus.yml:ro".to_owned()));
+    assert!(is_mounted("./prometheus.yml:/etc/prometheus/prometheus.yml:ro,z".to_owned()));
     let configuration = yaml("prometheus.yml");
     let globs = configuration["rule_files"].as_array().unwrap();
     assert!(!globs.is_empty());
     for glob in globs {
         let glob = text(glob);
         let folder = glob.strip_suffix("/*.yml").expect("a folder's files");
-        assert!(is_mounted(format!("./{folder}:/etc/prometheus/{folder}:ro")), "{folder}");
+        assert!(is_mounted(format!("./{folder}:/etc/prometheus/{folder}:ro,z")), "{folder}");
     }
 }

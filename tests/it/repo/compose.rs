@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde_json::{Map, Value};
 use url::{Position, Url};
 
-use crate::support::repository::{read, yaml};
+use crate::support::repository::{files, read, yaml};
 
 /// With what it merges under the key `<<`, which gives way to what it says itself.
 fn merged(service: &Value) -> Map<String, Value> {
@@ -151,6 +151,16 @@ fn files_of_the_checkout_can_be_read() {
         let capabilities = is_reader.then(|| serde_json::json!(["DAC_OVERRIDE"]));
         assert_eq!(service.get("cap_add"), capabilities.as_ref(), "{name}");
     }
+}
+
+/// Not `Z`, which is private to one container: several k6 runs, or two projects, share these files.
+#[test]
+fn every_bind_mount_has_a_shared_selinux_label() {
+    let mut sources = files("deploy/dashboards", "yml");
+    sources.push(("docker-compose.yml".to_owned(), read("docker-compose.yml")));
+    let lines = sources.iter().flat_map(|(_, text)| text.lines());
+    let mounts = Vec::from_iter(lines.filter(|line| line.trim_start().starts_with("- ./")));
+    assert!(!mounts.is_empty() && mounts.iter().all(|it| it.ends_with(":ro,z")), "{mounts:#?}");
 }
 
 /// The databases that locklab is told of are those that the servers create, for as many sessions as
