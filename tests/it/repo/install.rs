@@ -60,6 +60,34 @@ fn dashboards_without_docker_point_to_the_live_page() {
     assert!(text(&output.stderr).ends_with("http://127.0.0.1:8090/live\n"), "{output:?}");
 }
 
+/// The error of `scripts/dashboards` with a Docker that has this security option, and cannot pull.
+fn dashboards_error(security_option: &str) -> String {
+    let folder = tempfile::tempdir().unwrap();
+    let docker = format!(
+        "#!/bin/sh\ncase $* in\n*SecurityOptions*) echo '[name={security_option}]' ;;\n\
+         *' up '*) echo 'pull access denied' >&2; exit 1 ;;\nesac\n"
+    );
+    // In a copy, because the script writes the configuration of a Prometheus that may be running.
+    let script = "cp --parents scripts/dashboards prometheus.yml \"$0\" && cd \"$0\" && \
+        printf %s \"$1\" >docker && chmod +x docker && PATH=$0:$PATH scripts/dashboards";
+    let mut shell = binary::command_of("sh", &["-c", script]);
+    let output = shell.arg(folder.path()).arg(docker).current_dir(root()).output().unwrap();
+    assert!(!output.status.success(), "{output:?}");
+    text(&output.stderr)
+}
+
+#[test]
+fn dashboards_show_the_error_of_docker() {
+    let error = dashboards_error("seccomp");
+    assert!(error.starts_with("pull access denied") && !error.contains("port"), "{error}");
+}
+
+#[test]
+fn dashboards_reject_a_rootless_daemon_before_they_start() {
+    let error = dashboards_error("rootless");
+    assert!(error.starts_with("Docker is rootless") && error.contains("compose up"), "{error}");
+}
+
 /// Where protoc is installed, a build would not notice that an update has outdated the saved set.
 #[test]
 fn the_etcd_client_builds_without_protoc() {
