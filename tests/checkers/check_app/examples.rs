@@ -158,8 +158,7 @@ fn one_line(text: &str) -> String {
 async fn exhaustive_the_readme_leads_to_its_finding() {
     let block = repository::readme_block("Your application", "sh");
     // The binary under test is already built, and in the shell's PATH.
-    let install = "make binary\nexport PATH=\"$PWD/target/release:$PATH\"\n";
-    let script = block.strip_prefix(install).unwrap();
+    let script = block.strip_prefix("make binary\n").unwrap();
     let folder = tempfile::tempdir().unwrap();
     let (code, output) = record_a_purchase(readers_shell(script, folder.path())).await;
     assert_eq!(code, 1, "{output}");

@@ -17,6 +17,7 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     locklab_server::Server,
     polling::until,
+    repository::read,
 };
 
 const DOCS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs");
@@ -264,6 +265,27 @@ async fn how_locks_fail() {
 #[cfg(feature = "slow-tests")]
 async fn failover() {
     check("failover.md").await;
+}
+
+/// The bold words of each result are in the verdict that its command prints.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_lessons_of_the_readme_give_their_results() {
+    let _cpu = reserve(Share::Core).await;
+    let readme = read("README.md");
+    let (_, table) = readme.split_once("| lesson | command | result |\n").unwrap();
+    let rows = Vec::from_iter(table.lines().skip(1).take_while(|line| !line.is_empty()));
+    assert!(rows.len() >= 9, "{rows:?}");
+    for row in rows {
+        let printed = print(&format!("$ {}", row.split('`').nth(1).unwrap()), None).await;
+        let verdict = printed.split("\n\n").next().unwrap().replace('\n', " ").to_lowercase();
+        let results = Vec::from_iter(row.split("**").skip(1).step_by(2).map(str::to_lowercase));
+        let has_results = !results.is_empty() && results.iter().all(|it| verdict.contains(it));
+        assert!(has_results, "{row}\n{printed}");
+        // Only `oversell` treats its oversell as a failure.
+        assert_eq!(exit_code(&printed).is_some(), row.contains("--lock=none"), "{row}\n{printed}");
+    }
 }
 
 /// A picture of the README: the first page, with its example race.
