@@ -28,6 +28,9 @@ pub(super) const AUTOCOMMIT: u8 = 0x02;
 pub(super) const MORE_RESULTS: u8 = 0x08;
 const HAS_CURSOR: u8 = 0x40;
 
+const UNSIGNED_COLUMN: u8 = 0x20;
+const UNSIGNED_PARAMETER: u8 = 0x80;
+
 pub(super) const QUIT: u8 = 0x01;
 pub(super) const INIT_DB: u8 = 0x02;
 pub(super) const QUERY: u8 = 0x03;
@@ -175,26 +178,28 @@ impl<'a> Fields<'a> {
         self.encoded_bytes().map(literal)
     }
 
-    fn binary_value(&mut self, column_type: u8) -> Option<String> {
-        let mut signed = |length: usize| {
+    fn binary_value(&mut self, ColumnType { code, is_unsigned }: ColumnType) -> Option<String> {
+        let mut integer = |length: usize| {
             let unused = 64 - 8 * length;
-            Some((((self.int(length)? << unused) as i64) >> unused).to_string())
+            let value = self.int(length)?;
+            let signed = ((value << unused) as i64) >> unused;
+            Some(if is_unsigned { value.to_string() } else { signed.to_string() })
         };
-        match column_type {
-            1 => signed(1),
-            2 | 13 => signed(2),
-            3 | 9 => signed(4),
-            8 => signed(8),
+        match code {
+            1 => integer(1),
+            2 | 13 => integer(2),
+            3 | 9 => integer(4),
+            8 => integer(8),
             4 => Some(f32::from_bits(self.int(4)? as u32).to_string()),
             5 => Some(f64::from_bits(self.int(8)?).to_string()),
             7 | 10 | 12 => self.encoded_bytes().map(date_time),
-            11 => self.encoded_bytes().map(|_| "<time>".to_owned()),
+            11 => self.encoded_bytes().map(time),
             _ => self.encoded_bytes().map(literal),
         }
     }
 
     /// The values up to the first that is malformed. Bit `offset` of `nulls` is the first value's.
-    fn binary_values(&mut self, types: &[u8], nulls: &[u8], offset: usize) -> Vec<String> {
+    fn binary_values(&mut self, types: &[ColumnType], nulls: &[u8], offset: usize) -> Vec<String> {
         let values = types.iter().zip(offset..).map_while(|(column_type, bit)| {
             let is_null = nulls.get(bit / 8)? & (1 << (bit % 8)) != 0;
             if is_null { Some("NULL".to_owned()) } else { self.binary_value(*column_type) }
@@ -203,12 +208,18 @@ impl<'a> Fields<'a> {
     }
 }
 
+#[derive(Clone, Copy)]
+struct ColumnType {
+    code: u8,
+    is_unsigned: bool,
+}
+
 #[derive(Clone)]
 struct Prepared {
     text: String,
     parameters: usize,
     /// Clients send these only when they change.
-    types: Vec<u8>,
+    types: Vec<ColumnType>,
 }
 
 /// Follows a client's prepared statements.
@@ -248,7 +259,11 @@ impl Prepared {
         fields.bytes(5)?;
         let nulls = fields.bytes(self.parameters.div_ceil(8))?;
         if fields.int(1)? != 0 {
-            self.types = fields.bytes(2 * self.parameters)?.iter().step_by(2).copied().collect();
+            let types = fields.bytes(2 * self.parameters)?.as_chunks().0.iter();
+            self.types = Vec::from_iter(types.map(|&[code, flags]| ColumnType {
+                code,
+                is_unsigned: flags & UNSIGNED_PARAMETER != 0,
+            }));
         }
         Some(fields.binary_values(&self.types, nulls, 0))
     }
@@ -278,7 +293,7 @@ pub(crate) struct Responses {
     /// The id of a new statement, and its number of parameters.
     prepared: Option<(u64, usize)>,
     columns: Vec<String>,
-    types: Vec<u8>,
+    types: Vec<ColumnType>,
     first_row: Option<Vec<String>>,
     rows: usize,
 }
@@ -356,7 +371,8 @@ impl Responses {
                 let names: Vec<&[u8]> =
                     (0..6).map(|_| fields.encoded_bytes()).collect::<Option<_>>()?;
                 self.columns.push(String::from_utf8_lossy(names[4]).into_owned());
-                self.types.push(*fields.0.get(7)?);
+                let is_unsigned = fields.0.get(8)? & UNSIGNED_COLUMN != 0;
+                self.types.push(ColumnType { code: *fields.0.get(7)?, is_unsigned });
                 Expected::Columns
             }
             Expected::Rows if is_eof => {
@@ -428,6 +444,16 @@ fn date_time(bytes: &[u8]) -> String {
     format!("'{year:04}-{month:02}-{day:02}{time}{fraction}'")
 }
 
+/// The same for a `TIME`, which may be negative, or longer than a day.
+fn time(bytes: &[u8]) -> String {
+    let mut fields = Fields(bytes);
+    let [negative, days, hour, minute, second, micro] =
+        [1, 4, 1, 1, 1, 4].map(|length| fields.int(length).unwrap_or(0));
+    let sign = if negative > 0 { "-" } else { "" };
+    let fraction = if micro > 0 { format!(".{micro:06}") } else { String::new() };
+    format!("'{sign}{:02}:{minute:02}:{second:02}{fraction}'", 24 * days + hour)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -435,6 +461,7 @@ mod tests {
     const END: &[u8] = b"\xfe\0\0\x02\0";
     /// A column of type `INT`.
     const COLUMN: &[u8] = b"\x03def\0\0\0\x01a\0\x0c\0\0\0\0\0\0\x03\0\0\0\0\0";
+    const UNSIGNED: &[u8] = b"\x03def\0\0\0\x01a\0\x0c\0\0\0\0\0\0\x03\x20\0\0\0\0";
 
     fn answer(command: u8, payloads: &[&[u8]]) -> Responses {
         let mut responses = Responses::to(command);
@@ -455,13 +482,14 @@ mod tests {
 
     #[test]
     fn each_kind_of_reply_ends_at_its_last_packet() {
-        let cases: [(u8, &[&[u8]], &str); 7] = [
+        let cases: [(u8, &[&[u8]], &str); 8] = [
             (QUERY, &[b"\0\0\0\x03\0\0\0(Rows matched: 1  Changed: 0  W"], "1 row, unchanged"),
             (QUERY, &[b"\0\x02\0\x03\0\0\0"], "2 rows"),
             (QUERY, &[b"\x01", COLUMN, END, b"\x017", b"\xfb", END], "(7) and 1 more"),
             (QUERY, &[b"\x01", COLUMN, END, b"\xfe\0\0\x0a\0", b"\0\0\0\x02\0\0\0"], "no rows"),
             (QUERY, &[b"\x01", COLUMN, END, b"\xff\xbd\x04#40001Deadlock"], "ERROR Deadlock"),
             (EXECUTE, &[b"\x01", COLUMN, END, b"\0\0\xfe\xff\xff\xff", END], "(-2)"),
+            (EXECUTE, &[b"\x01", UNSIGNED, END, b"\0\0\xfe\xff\xff\xff", END], "(4294967294)"),
             (EXECUTE, &[b"\x01", COLUMN, b"\xfe\0\0\x42\0"], ""),
         ];
         for (command, payloads, summary) in cases {
@@ -477,6 +505,7 @@ mod tests {
         for (bound, values) in [
             (&b"\0\x01\x01\0\xfd\0\x07\x02hi"[..], ["7", "'hi'"]),
             (b"\x01\0\x02ho", ["NULL", "'ho'"]),
+            (b"\0\x01\x01\x80\x0b\0\xc8\x08\0\0\0\0\0\x09\x1e\0", ["200", "'09:30:00'"]),
         ] {
             let execute = [&b"\x17\x05\0\0\0\0\x01\0\0\0"[..], bound].concat();
             let (text, actual) = requests.read(&execute).unwrap();

@@ -1,5 +1,7 @@
 //! Decodes a value in PostgreSQL's binary format, so that it looks as it does in the text format.
 
+use std::ops::Range;
+
 use time::{Duration, OffsetDateTime};
 
 use crate::app::model::statement::reply::literal;
@@ -8,14 +10,20 @@ const BOOL: i32 = 16;
 const INT8: i32 = 20;
 const INT2: i32 = 21;
 const INT4: i32 = 23;
+const OID: i32 = 26;
 const FLOAT4: i32 = 700;
 const FLOAT8: i32 = 701;
 const DATE: i32 = 1082;
+const TIME: i32 = 1083;
 const TIMESTAMP: i32 = 1114;
 const TIMESTAMPTZ: i32 = 1184;
+const INTERVAL: i32 = 1186;
+const TIMETZ: i32 = 1266;
 const NUMERIC: i32 = 1700;
 const UUID: i32 = 2950;
 const JSONB: i32 = 3802;
+/// 0 is an unspecified type, and a later one is the user's, such as a domain.
+const BUILT_IN: Range<i32> = 1..16_384;
 /// The Unix time of 2000-01-01, from which PostgreSQL counts.
 const EPOCH: i64 = 946_684_800;
 
@@ -23,8 +31,12 @@ const EPOCH: i64 = 946_684_800;
 pub(super) fn display(bytes: &[u8], binary_type: Option<i32>) -> String {
     let decoded = binary_type.and_then(|oid| decode(bytes, oid));
     // A client need not ask for the types, so what looks like a small integer is shown as one.
-    let guessed =
-        || integer(bytes).filter(|_| matches!(bytes[0], 0..9 | 0xff)).map(|it| it.to_string());
+    let is_unknown = binary_type.is_none_or(|oid| !BUILT_IN.contains(&oid));
+    let guessed = || {
+        integer(bytes)
+            .filter(|_| is_unknown && matches!(bytes[0], 0..9 | 0xff))
+            .map(|it| it.to_string())
+    };
     literal(decoded.or_else(guessed).as_ref().map_or(bytes, String::as_bytes))
 }
 
@@ -32,6 +44,7 @@ fn decode(bytes: &[u8], oid: i32) -> Option<String> {
     let after_epoch = |offset| OffsetDateTime::from_unix_timestamp(EPOCH).ok()?.checked_add(offset);
     Some(match oid {
         BOOL | INT2 | INT4 | INT8 => integer(bytes)?.to_string(),
+        OID => u32::from_be_bytes(bytes.try_into().ok()?).to_string(),
         FLOAT4 => f32::from_be_bytes(bytes.try_into().ok()?).to_string(),
         FLOAT8 => f64::from_be_bytes(bytes.try_into().ok()?).to_string(),
         NUMERIC => numeric(bytes)?,
@@ -39,12 +52,23 @@ fn decode(bytes: &[u8], oid: i32) -> Option<String> {
             .date()
             .to_string(),
         TIMESTAMP | TIMESTAMPTZ => {
-            let time = after_epoch(Duration::microseconds(integer(bytes)?))?;
-            let (hour, minute, second, micro) = time.to_hms_micro();
-            let fraction = format!(".{micro:06}");
-            let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
+            let micros = integer(bytes)?;
+            let date = after_epoch(Duration::microseconds(micros))?.date();
             let zone = if oid == TIMESTAMPTZ { "+00" } else { "" };
-            format!("{} {hour:02}:{minute:02}:{second:02}{fraction}{zone}", time.date())
+            format!("{date} {}{zone}", time(micros.rem_euclid(86_400_000_000)))
+        }
+        TIME => time(integer(bytes)?),
+        TIMETZ if bytes.len() == 12 => {
+            let west = integer(&bytes[8..])?;
+            let sign = if west > 0 { '-' } else { '+' };
+            let zone = time(west.abs() * 1_000_000);
+            format!("{}{sign}{}", time(integer(&bytes[..8])?), zone.trim_end_matches(":00"))
+        }
+        INTERVAL if bytes.len() == 16 => {
+            let units = [(integer(&bytes[12..])?, "mons"), (integer(&bytes[8..12])?, "days")];
+            let units = units.iter().filter(|(count, _)| *count != 0);
+            let date = String::from_iter(units.map(|(count, unit)| format!("{count} {unit} ")));
+            format!("{date}{}", time(integer(&bytes[..8])?))
         }
         UUID if bytes.len() == 16 => {
             [0..4, 4..6, 6..8, 8..10, 10..16].map(|part| hex::encode(&bytes[part])).join("-")
@@ -52,6 +76,14 @@ fn decode(bytes: &[u8], oid: i32) -> Option<String> {
         JSONB => str::from_utf8(bytes.strip_prefix(&[1])?).ok()?.to_owned(),
         _ => return None,
     })
+}
+
+fn time(micros: i64) -> String {
+    let sign = if micros < 0 { "-" } else { "" };
+    let seconds = micros.unsigned_abs() / 1_000_000;
+    let fraction = format!(".{:06}", micros.unsigned_abs() % 1_000_000);
+    let fraction = fraction.trim_end_matches('0').trim_end_matches('.');
+    format!("{sign}{:02}:{:02}:{:02}{fraction}", seconds / 3600, seconds / 60 % 60, seconds % 60)
 }
 
 fn integer(bytes: &[u8]) -> Option<i64> {
@@ -92,6 +124,12 @@ mod tests {
             (NUMERIC, "0000000000000000", "0"),
             (DATE, "ffffffff", "'1999-12-31'"),
             (TIMESTAMPTZ, "000000000016e360", "'2000-01-01 00:00:01.5+00'"),
+            (TIME, "00000007f67a9600", "'09:30:00'"),
+            (TIMETZ, "00000007f67a9600ffffe3e0", "'09:30:00+02'"),
+            (INTERVAL, "000000000016e3600000000200000000", "'2 days 00:00:01.5'"),
+            // `money`, and an unspecified type.
+            (790, "0000000000000064", "0x0000000000000064"),
+            (0, "0000000000000064", "100"),
             (FLOAT8, "3ff8000000000000", "1.5"),
             (UUID, "", "''"),
         ] {
