@@ -71,6 +71,7 @@ topics! {
         "choosing.md": "Decide whether you need a lock, and which lock to use.",
         "transactions.md": "Why a transaction oversells, what each isolation level changes, and \
             the fix in Django, Rails, Laravel, JPA and Prisma.",
+        "redis-fixes.md": "Fix a race between GET and SET with WATCH and MULTI, or with a Lua script.",
         "charging.md": "Reserve a unit, charge the card, and release the unit if the payment \
             fails.",
         "bookings.md": "Prevent double bookings, and duplicate rows after a double click.",
