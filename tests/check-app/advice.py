@@ -33,14 +33,15 @@ def setup():
 def gap_lock():
     if IS_FIXED:
         cursor.execute("INSERT INTO posts VALUES (2, 0) ON DUPLICATE KEY UPDATE id = id")
-    elif not cursor.execute("SELECT id FROM posts WHERE id = 2 FOR UPDATE"):
+    if not cursor.execute("SELECT id FROM posts WHERE id = 2 FOR UPDATE"):
         cursor.execute("INSERT INTO posts VALUES (2, 0)")
 
 
 def lock_upgrade():
-    statements = ["INSERT INTO likes VALUES (1)", "UPDATE posts SET likes = likes + 1 WHERE id = 1"]
-    for statement in reversed(statements) if IS_FIXED else statements:
-        cursor.execute(statement)
+    if IS_FIXED:
+        cursor.execute("SELECT id FROM posts WHERE id = 1 FOR UPDATE")
+    cursor.execute("INSERT INTO likes VALUES (1)")
+    cursor.execute("UPDATE posts SET likes = likes + 1 WHERE id = 1")
 
 
 def replace_set():
@@ -59,7 +60,7 @@ def guarded_order():
 
 
 def different_keys():
-    key = 1 if IS_FIXED else int(os.environ["BUYER"])
+    key = int(os.environ["BUYER"])
     cursor.execute("SELECT pg_advisory_xact_lock(%s)", [key])
     [likes] = cursor.execute("SELECT likes FROM posts WHERE id = 1").fetchone()
     cursor.execute("UPDATE posts SET likes = %s WHERE id = 1", [likes + 1])

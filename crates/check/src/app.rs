@@ -182,6 +182,13 @@ pub fn report_ids() -> Vec<(&'static str, String)> {
     .concat()
 }
 
+/// Every kind of advice, for Locklab's own tests.
+#[doc(hidden)]
+#[must_use]
+pub fn advice_kinds() -> &'static [&'static str] {
+    <diagnosis::explanation::Advice as strum::VariantNames>::VARIANTS
+}
+
 /// The id of every verdict and of every anomaly, as the JSON has them.
 #[doc(hidden)]
 #[must_use]

@@ -1,23 +1,26 @@
 Checked:
-  testbed: {versions: [MariaDB 10.11.14, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, refusals: null}
-  catalog: {tables: [likes, posts], indirect: [], routines: [], committing: [], compound: [], triggered: [], deferred: {}, cascading: [], neighbours: {likes: [posts], posts: [likes]}, is_mutable: false}
+  testbed: {versions: [MariaDB 10.11.14, Redis 7.0.15], restart_reason: null, copy_reason: null, is_seed_reused: false, background_statements: 0, background_tables: [], heartbeats: [], is_isolated: false, bottleneck: null, refusals: null}
+  catalog: {tables: [likes, posts], indirect: [], routines: [], committing: [], compound: [], notifying: [], triggered: [], deferred: {}, unique: {posts: ["1:id"]}, cascading: [], neighbours: {likes: [posts], posts: [likes]}, is_mutable: false}
+  recording: null
+  requests: []
   pairs:
-  - cast: [null, false]
-    progress: {coverage: {run: [2, 0], missed: [0, 0], pending: [0, 1]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, is_unfinished: false}
+  - operations: [null, false]
+    progress: {coverage: {run: [4, 0], missed: [0, 0], pending: [0, 2]}, faults: 0, faults_left_out: 0, faults_missed: 0, is_replay: false, is_out_of_time: false, has_suspect: false, is_unfinished: false}
+    background_tables: []
     evidence:
       serial:
-      - plan: {order: [A, B], pauses: []}
+      - plan: &14 {order: [A, B], pauses: [], swaps_workers: false}
         fault: null
-        steps: &22
-        - &14 {slot: A, statement: &1 {Sql: [[SELECT id FROM posts WHERE id = 2 FOR UPDATE, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [id], first: [], count: 0}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &15 {slot: A, statement: &4 {Sql: [['INSERT INTO posts VALUES (2, 0)', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - &16 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        steps: &15
+        - &28 {slot: A, statement: &1 {Sql: [[SELECT id FROM posts WHERE id = 2 FOR UPDATE, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &3 {Rows: {columns: [id], first: [], count: 0}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &41 {slot: A, statement: &4 {Sql: [['INSERT INTO posts VALUES (2, 0)', []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &5 {Written: {matched: 1, changed: 1}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &42 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: &6 {Rows: {columns: [id], first: ["2"], count: 1}}, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &29 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        events: &23 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}]
-        trace: &24
-        - &30 [&33 {id: &9 {actor: A, label: 1567755859, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - &39 [{id: &17 {actor: A, label: 269630087, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        events: &16 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}, {Answered: 3}, {Answered: 4}, {Ended: B}]
+        trace: &17
+        - &30 [&37 {id: &9 {actor: A, label: 1567755859, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - [&38 {id: &27 {actor: A, label: 269630087, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [{id: &10 {actor: A, label: 860606716, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: &7 {actor: B, label: 1567755859, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: &8 {actor: B, label: 860606716, occurrence: 0}, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -26,27 +29,27 @@ Checked:
         endings: &11 {A: &2 {has_succeeded: true, exit: {Code: 0}, stdout: "", stderr: ""}, B: *2}
         logs: {}
         state:
-          clock: {start: 1798582145.7852125, length: 7.349738597869873}
+          clock: {start: 1798793884.2906222, length: 10.829436540603638}
           changes: &12 [{table: {name: posts, columns: [{name: id, is_key: true, data_type: int, is_generated: false}, {name: likes, is_key: false, data_type: int, is_generated: false}], quoted: "`locklab`.`posts`", is_view: false}, row: ["2", "0"], count: 1}]
           calls: []
           violation: null
           keys: []
           expired_keys: []
-          ports: &13 [16714, 19345, 19654, 20114, 32895, 33985, 34773, 35069, 35491, 35545, 35879, 37389, 37719, 38303, 38817, 39131, 39377, 39379, 41365, 41943, 44683, 45615]
+          ports: &13 [14183, 19969, 27342, 29740, 33119, 33493, 33599, 34783, 35907, 36381, 37773, 37795, 39445, 39989, 40193, 42145, 44001, 44115, 44401, 44517, 44847, 45753]
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [B, A], pauses: []}
+      - plan: {order: [B, A], pauses: [], swaps_workers: false}
         fault: null
-        steps:
+        steps: &52
         - &18 {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *3, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &19 {slot: B, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *5, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - &20 {slot: B, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 1}, stage: Delivered, reply: Done, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *6, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-        - {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+        - &36 {slot: A, statement: {Sql: [[COMMIT, []]]}, preamble: [], session: {Sql: 2}, stage: Delivered, reply: Done, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
         events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}, {Answered: 3}, {Answered: 4}, {Ended: A}]
         trace:
-        - [{id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0]
-        - [{id: &21 {actor: B, label: 269630087, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
+        - &53 [&50 {id: *7, position: 0, pauses_before: 0, is_uncontended: false}, 0]
+        - &54 [{id: &21 {actor: B, label: 269630087, occurrence: 0}, position: 0, pauses_before: 0, is_uncontended: false}, 1]
         - [{id: *8, position: 0, pauses_before: 0, is_uncontended: false}, 2]
         - [{id: *9, position: 1, pauses_before: 0, is_uncontended: true}, 3]
         - [{id: *10, position: 1, pauses_before: 0, is_uncontended: true}, 4]
@@ -55,7 +58,7 @@ Checked:
         endings: *11
         logs: {}
         state:
-          clock: {start: 1798582153.1743226, length: 6.333171367645264}
+          clock: {start: 1798793895.4320214, length: 7.73760199546814}
           changes: *12
           calls: []
           violation: null
@@ -64,61 +67,17 @@ Checked:
           ports: *13
           delay_queues: []
           has_unread_keys: false
-      - plan: {order: [A], pauses: []}
+      - plan: *14
         fault: null
-        steps:
-        - *14
-        - *15
-        - *16
-        events: [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
-        trace: [[{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *17, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: []
-        endings: {A: *2}
-        logs: {}
-        state:
-          clock: {start: 1798582159.561022, length: 3.5025343894958496}
-          changes: *12
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *13
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [B], pauses: []}
-        fault: null
-        steps: &25
-        - *18
-        - *19
-        - *20
-        events: &26 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
-        trace: &27 [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
-        reached: 0
-        exchanges: []
-        endings: &28 {B: *2}
-        logs: {}
-        state:
-          clock: {start: 1798582163.1280653, length: 2.791215658187866}
-          changes: *12
-          calls: []
-          violation: null
-          keys: []
-          expired_keys: []
-          ports: *13
-          delay_queues: []
-          has_unread_keys: false
-      - plan: {order: [A, B], pauses: []}
-        fault: null
-        steps: *22
-        events: *23
-        trace: *24
+        steps: *15
+        events: *16
+        trace: *17
         reached: 0
         exchanges: []
         endings: *11
         logs: {}
         state:
-          clock: {start: 1798582165.95333, length: 4.639592170715332}
+          clock: {start: 1798793874.0710897, length: 9.89475131034851}
           changes: *12
           calls: []
           violation: null
@@ -130,17 +89,40 @@ Checked:
       order_varies: false
       entries:
       - Reference:
-          plan: {order: [B], pauses: []}
+          plan: &22 {order: [B], pauses: [], swaps_workers: false}
           fault: null
-          steps: *25
-          events: *26
-          trace: *27
+          steps: &23
+          - *18
+          - *19
+          - *20
+          events: &24 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: B}]
+          trace: &25 [[{id: *7, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *21, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *8, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
           reached: 0
           exchanges: []
-          endings: *28
+          endings: &26 {B: *2}
           logs: {}
           state:
-            clock: {start: 1798582176.7516038, length: 1.7315824031829834}
+            clock: {start: 1798793913.0363603, length: 2.5779597759246826}
+            changes: *12
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *22
+          fault: null
+          steps: *23
+          events: *24
+          trace: *25
+          reached: 0
+          exchanges: []
+          endings: *26
+          logs: {}
+          state:
+            clock: {start: 1798793915.7520437, length: 1.8869457244873047}
             changes: *12
             calls: []
             violation: null
@@ -151,33 +133,33 @@ Checked:
             has_unread_keys: false
       - Schedule:
           run:
-            plan: &31 {order: [A, B], pauses: [*17]}
+            plan: &31 {order: [A, B], pauses: [*27], swaps_workers: false}
             fault: null
-            steps:
-            - *14
-            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &32 {Error: {message: Deadlock found when trying to get lock; try restarting transaction, conflict: Deadlock}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            steps: &32
+            - *28
+            - {slot: A, statement: *4, preamble: [], session: {Sql: 1}, stage: Delivered, reply: &49 {Error: {message: Deadlock found when trying to get lock; try restarting transaction, conflict: Deadlock}}, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - &48 {slot: B, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
             - *29
-            events: [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Answered: 1}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Ended: B}]
-            trace:
+            events: &33 [{Answered: 0}, {Paused: 1}, {Answered: 2}, {Waited: 3}, {Answered: 1}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Ended: B}]
+            trace: &34
             - *30
-            - [&34 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 2]
-            - &35 [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3]
-            - [&36 {id: *17, position: 0, pauses_before: 1, is_uncontended: true}, 1]
-            - &37 [{id: *8, position: 1, pauses_before: 1, is_uncontended: true}, 4]
+            - [&39 {id: *7, position: 1, pauses_before: 1, is_uncontended: false}, 2]
+            - [{id: *21, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *27, position: 0, pauses_before: 1, is_uncontended: true}, 1]
+            - &40 [{id: *8, position: 1, pauses_before: 1, is_uncontended: true}, 4]
             reached: 1
             exchanges: []
-            endings: &38
-              A:
+            endings: &35
+              A: &51
                 has_succeeded: false
                 exit: {Code: 1}
                 stdout: ""
-                stderr: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/advice.py\", line 81, in <module>\n    globals()[sys.argv[1]]()\n  File \"/locklab/tests/check-app/advice.py\", line 37, in gap_lock\n    cursor.execute(\"INSERT INTO posts VALUES (2, 0)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.OperationalError: (1213, 'Deadlock found when trying to get lock; try restarting transaction')\n"
+                stderr: "Traceback (most recent call last):\n  File \"/locklab/tests/check-app/advice.py\", line 82, in <module>\n    globals()[sys.argv[1]]()\n  File \"/locklab/tests/check-app/advice.py\", line 37, in gap_lock\n    cursor.execute(\"INSERT INTO posts VALUES (2, 0)\")\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 170, in execute\n    result = self._query(query)\n             ^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/cursors.py\", line 335, in _query\n    conn.query(q)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 591, in query\n    self._affected_rows = self._read_query_result(unbuffered=unbuffered)\n                          ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 867, in _read_query_result\n    result.read()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 1300, in read\n    first_packet = self.connection._read_packet()\n                   ^^^^^^^^^^^^^^^^^^^^^^^^^^^^^^\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/connections.py\", line 820, in _read_packet\n    packet.raise_for_error()\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/protocol.py\", line 219, in raise_for_error\n    err.raise_mysql_exception(self._data)\n  File \"/locklab/.venv/lib/python3.11/site-packages/pymysql/err.py\", line 154, in raise_mysql_exception\n    raise errorclass(errno, errval, sqlstate=sqlstate)\npymysql.err.OperationalError: (1213, 'Deadlock found when trying to get lock; try restarting transaction')\n"
               B: *2
             logs: {}
             state:
-              clock: {start: 1798582174.0713067, length: 2.653278350830078}
+              clock: {start: 1798793907.132279, length: 5.780684471130371}
               changes: *12
               calls: []
               violation: null
@@ -190,25 +172,15 @@ Checked:
           replays:
           - plan: *31
             fault: null
-            steps:
-            - *18
-            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *32, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
-            - *19
-            - *20
-            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Waited: 3}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Ended: B}]
-            trace:
-            - [*33, 1]
-            - [*34, 0]
-            - *35
-            - [*36, 2]
-            - *37
+            steps: *32
+            events: *33
+            trace: *34
             reached: 1
             exchanges: []
-            endings: *38
+            endings: *35
             logs: {}
             state:
-              clock: {start: 1798582178.5190024, length: 2.496575355529785}
+              clock: {start: 1798793917.7498083, length: 4.364446401596069}
               changes: *12
               calls: []
               violation: null
@@ -222,22 +194,27 @@ Checked:
           count: 1
       - Schedule:
           run:
-            plan: {order: [A, B], pauses: [*10]}
+            plan: {order: [A, B], pauses: [*10], swaps_workers: false}
             fault: null
-            steps: *22
-            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Waited: 3}, {Answered: 2}, {Answered: 3}, {Ended: A}, {Answered: 4}, {Ended: B}]
+            steps:
+            - {slot: B, statement: *1, preamble: [], session: {Sql: 1}, stage: Delivered, reply: *6, transaction: 1, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *1, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *3, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - {slot: A, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *5, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *36
+            - *20
+            events: [{Answered: 1}, {Answered: 2}, {Paused: 3}, {Waited: 0}, {Answered: 3}, {Answered: 0}, {Ended: A}, {Answered: 4}, {Ended: B}]
             trace:
-            - *30
-            - *39
-            - [*34, 3]
-            - [{id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 2]
-            - *37
+            - [*37, 1]
+            - [*38, 2]
+            - [*39, 0]
+            - [{id: *10, position: 0, pauses_before: 1, is_uncontended: true}, 3]
+            - *40
             reached: 1
             exchanges: []
             endings: *11
             logs: {}
             state:
-              clock: {start: 1798582181.0723689, length: 2.3980555534362793}
+              clock: {start: 1798793922.192241, length: 2.900805950164795}
               changes: *12
               calls: []
               violation: null
@@ -251,14 +228,127 @@ Checked:
           controls: []
           has_late_job: false
           count: 1
+      - Reference:
+          plan: &43 {order: [A], pauses: [], swaps_workers: false}
+          fault: null
+          steps: &44
+          - *28
+          - *41
+          - *42
+          events: &45 [{Answered: 0}, {Answered: 1}, {Answered: 2}, {Ended: A}]
+          trace: &46 [[{id: *9, position: 0, pauses_before: 0, is_uncontended: true}, 0], [{id: *27, position: 0, pauses_before: 0, is_uncontended: true}, 1], [{id: *10, position: 0, pauses_before: 0, is_uncontended: true}, 2]]
+          reached: 0
+          exchanges: []
+          endings: &47 {A: *2}
+          logs: {}
+          state:
+            clock: {start: 1798793928.3365045, length: 1.2761974334716797}
+            changes: *12
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Reference:
+          plan: *43
+          fault: null
+          steps: *44
+          events: *45
+          trace: *46
+          reached: 0
+          exchanges: []
+          endings: *47
+          logs: {}
+          state:
+            clock: {start: 1798793929.63712, length: 1.4955999851226807}
+            changes: *12
+            calls: []
+            violation: null
+            keys: []
+            expired_keys: []
+            ports: *13
+            delay_queues: []
+            has_unread_keys: false
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*21], swaps_workers: false}
+            fault: null
+            steps:
+            - *28
+            - *48
+            - {slot: B, statement: *4, preamble: [], session: {Sql: 2}, stage: Delivered, reply: *49, transaction: 2, request: null, database: 0, is_poll: false, tampering: null, overlaps_job: false, follows_response: false}
+            - *41
+            - *42
+            events: [{Answered: 1}, {Paused: 2}, {Answered: 0}, {Waited: 3}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Ended: A}]
+            trace:
+            - [*50, 1]
+            - [&55 {id: *9, position: 1, pauses_before: 1, is_uncontended: false}, 0]
+            - [{id: *27, position: 1, pauses_before: 1, is_uncontended: false}, 3]
+            - [{id: *21, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - &56 [{id: *10, position: 1, pauses_before: 1, is_uncontended: true}, 4]
+            reached: 1
+            exchanges: []
+            endings:
+              A: *2
+              B: *51
+            logs: {}
+            state:
+              clock: {start: 1798793925.3082979, length: 2.960259437561035}
+              changes: *12
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *13
+              delay_queues: []
+              has_unread_keys: false
+          number: 3
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
+      - Schedule:
+          run:
+            plan: {order: [B, A], pauses: [*8], swaps_workers: false}
+            fault: null
+            steps: *52
+            events: [{Answered: 0}, {Answered: 1}, {Paused: 2}, {Waited: 3}, {Answered: 2}, {Answered: 3}, {Ended: B}, {Answered: 4}, {Ended: A}]
+            trace:
+            - *53
+            - *54
+            - [*55, 3]
+            - [{id: *8, position: 0, pauses_before: 1, is_uncontended: true}, 2]
+            - *56
+            reached: 1
+            exchanges: []
+            endings: *11
+            logs: {}
+            state:
+              clock: {start: 1798793931.213527, length: 2.663543701171875}
+              changes: *12
+              calls: []
+              violation: null
+              keys: []
+              expired_keys: []
+              ports: *13
+              delay_queues: []
+              has_unread_keys: false
+          number: 4
+          replays: []
+          controls: []
+          has_late_job: false
+          count: 1
     follow_ups:
     - - deadlock
       - 1
       - window_end: INSERT INTO posts VALUES (2, 0)
         sources:
           was_tried: true
-          traces: [[{actor: A, label: 269630087, occurrence: 0}, [&42 {file: advice.py, line: 37, function: gap_lock, is_package: false}, &40 {file: advice.py, line: 81, function: null, is_package: false}]], [{actor: A, label: 1567755859, occurrence: 0}, [&41 {file: advice.py, line: 36, function: gap_lock, is_package: false}, *40]]]
-          naming_table: [[1567755859, *41], [269630087, *42]]
+          traces: [[*9, [&58 {file: advice.py, line: 36, function: gap_lock, is_package: false}, &57 {file: advice.py, line: 82, function: null, is_package: false}]], [*27, [&59 {file: advice.py, line: 37, function: gap_lock, is_package: false}, *57]]]
+          naming_table: [[1567755859, *58], [269630087, *59]]
         fix: Untried
   unchecked: []
+  independent: []
   aborted: null

@@ -17,4 +17,5 @@ pub(crate) mod source_files;
 pub(crate) mod source_lines;
 pub(crate) mod source_threads;
 pub(crate) mod source_wrappers;
+mod stale_key;
 mod stale_read;

@@ -207,8 +207,10 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         Verdict::InsertOrder => {
             "Two `INSERT … VALUES` list the same unique keys in opposite orders, so they can deadlock."
         }
-        Verdict::Reply => "The data is right, but a response matches no serial run.",
-        Verdict::Cache => "A Redis value matches no serial run. The key may be a cache.",
+        Verdict::Reply => "The data matches a serial run, but a response does not.",
+        Verdict::Cache => {
+            "Beside SQL, a Redis value matches no serial run. The text says \"Redis key\" unless the runs show a cache."
+        }
         Verdict::Repeat => "A retry repeats an email, or a call without an idempotency key.",
         Verdict::PartialLoss => {
             "An idempotent operation reported success after a database error, and did only part of its work."

@@ -23,6 +23,8 @@ pub struct Case {
     pub name: String,
     pub truth: String,
     pub verdict: String,
+    /// The case that follows its advice.
+    pub twin: Option<String>,
     folder: String,
     arguments: String,
 }
@@ -30,6 +32,8 @@ pub struct Case {
 pub struct Report {
     pub json: Value,
     pub text: String,
+    pub advice_kind: Option<&'static str>,
+    pub has_sql: bool,
     /// For a terminal in which a few findings take as many lines as those of a real application.
     pub narrow_text: String,
     /// The file of accepted findings after the check.
@@ -41,11 +45,12 @@ pub struct Report {
 pub fn all() -> Vec<Case> {
     let case = |line: &str| {
         let columns = Vec::from_iter(line.split('\t').map(str::to_owned));
-        let Ok([name, truth, verdict, _, _, folder, arguments]) = <[String; 7]>::try_from(columns)
+        let Ok([name, truth, verdict, _, twin, folder, arguments]) =
+            <[String; 7]>::try_from(columns)
         else {
             panic!("expected seven columns: {line}");
         };
-        Case { name, truth, verdict, folder, arguments }
+        Case { name, truth, verdict, twin: Some(twin).filter(|it| it != "-"), folder, arguments }
     };
     fs::read_to_string(format!("{PROGRAMS}/cases.tsv")).unwrap().lines().skip(1).map(case).collect()
 }
@@ -82,6 +87,8 @@ impl Case {
         let plan =
             json.get("recording").map(|_| app::plan_saved_recording(&project, runs).unwrap());
         Report {
+            advice_kind: report.advice_kind(),
+            has_sql: json["servers"][0]["backend"] != "redis",
             json,
             plan: plan.unwrap_or_default(),
             narrow_text: anstream::adapter::strip_str(&report.text(NARROW_WIDTH, false))

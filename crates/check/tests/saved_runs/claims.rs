@@ -118,7 +118,20 @@ impl Schedule {
                 self.steps.iter().filter(|step| step.sql.replace(' ', "").contains("),(")).count()
                     > 1
             }
-            () if says("aborted") => self.any(|step| step.result.contains("could not serialize")),
+            () if says("aborted") => {
+                has_deadlock || self.any(|step| step.result.contains("could not serialize"))
+            }
+            () if says("found the lock taken") => self.any(|step| {
+                is_lock(step)
+                    && sentence.starts_with(&step.actor)
+                    && self.failed.contains(&step.actor)
+            }),
+            () if says("sent the same write") => self.any(|read| {
+                let is_repeat = |own: &Step| {
+                    self.any(|it| it.sql == own.sql && (read.ended..own.began).contains(&it.ended))
+                };
+                sentence.starts_with(&read.actor) && self.after(read).any(is_repeat)
+            }),
             () if says("'s call was committed") => self.any(|call| {
                 sentence.starts_with(&call.actor)
                     && self.any(|other| {
@@ -175,6 +188,9 @@ impl Schedule {
                     && from.has_effect()
                     && to.has_effect()
                     && from.ended < to.ended
+            }
+            () if says("Both missed the cache") => {
+                is_stale && (read.is_void() || read.result.is_empty()) && goes_on(read)
             }
             () if says("acted on the old value") => names(read) && is_stale && goes_on(read),
             () if says("found no row in") => {

@@ -4,6 +4,7 @@
 #![expect(clippy::unwrap_used, clippy::panic, reason = "the helpers of a test")]
 
 mod accuracy;
+mod advice;
 mod case;
 mod claims;
 
@@ -23,6 +24,7 @@ fn assert_case(case: &Case) -> Report {
     let report = case.judge(&runs, "", None);
     assert_eq!(report.verdict(), *verdict, "{name}:\n{}", report.text);
     report.items("findings").for_each(|finding| claims::assert_supported(name, finding));
+    advice::assert_fits(name, &report);
 
     let anomalies = report.members("findings", "anomaly").join(", ");
     let mut snapshot = format!("verdict: {verdict}\nanomalies: [{anomalies}]\n\n{}", report.text);
@@ -99,6 +101,7 @@ fn every_case_has_its_verdict_and_its_snapshot() {
     assert_eq!(failed, [""; 0], "see \"Reviewing a changed snapshot\" in CONTRIBUTING.md");
     if reports.len() == cases.len() {
         assert_every_id_occurs(&reports);
+        advice::assert_each_kind_is_followed(&reports);
         accuracy::assert_published(&reports);
         accuracy::assert_gaps_are_rare(&reports);
     }

@@ -6,7 +6,7 @@ use crate::app::{
     diagnosis::{
         anomalies::{self, Anomaly},
         blame, difference_order,
-        explanation::Explanation,
+        explanation::{Advice, Explanation},
         failed_run::{self, FailedRun},
         other_order::{self, OtherOrder},
     },
@@ -47,9 +47,15 @@ pub(crate) struct Diagnosis {
     /// The differences of the harm, the gravest first.
     pub differences: Vec<RecordDiff>,
     pub other_order: Option<OtherOrder>,
+    /// Whether only Redis keys differ, and the runs show each of them to be a cache.
+    pub is_in_cache: bool,
 }
 
 impl Diagnosis {
+    pub(crate) fn advice(&self) -> Option<&Advice> {
+        self.explanation.as_ref()?.advice.as_ref()
+    }
+
     /// The steps that conflict. Findings with the same statements here have one cause.
     pub(crate) fn conflicting_steps(&self) -> Vec<StepIndex> {
         match self.cycle[..] {
@@ -110,6 +116,8 @@ pub(crate) fn diagnose(
         .filter(|edge| edge.kind == DependencyKind::ReadWrite && !graph.is_superseded(edge));
     let stale_reads =
         misses.map(|edge| edge.from).filter(|step| timeline[*step].is_read()).collect();
+    let is_in_cache = harm.verdict == Verdict::Cache
+        && differences.iter().all(|it| failed.is_cache(it.name.as_bytes()));
     Diagnosis {
         anomaly,
         explanation,
@@ -120,6 +128,7 @@ pub(crate) fn diagnose(
         stale_reads,
         differences,
         other_order,
+        is_in_cache,
     }
 }
 

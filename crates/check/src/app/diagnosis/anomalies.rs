@@ -11,7 +11,7 @@ use crate::app::{
         deadlock::{self, Waits},
         explanation::Explanation,
         failed_run::FailedRun,
-        failures, locks,
+        failures, locks, stale_key,
         stale_read::{self, StaleRead},
     },
     model::verdict::Verdict,
@@ -43,6 +43,9 @@ pub(crate) enum Anomaly {
     /// A Redis lock expired while its holder was paused.
     #[strum(to_string = "Expired lock")]
     ExpiredLock,
+    /// An operation did not get a lock, and ended with an unhandled error.
+    #[strum(to_string = "Busy lock")]
+    BusyLock,
     /// A guarded write or a try-lock was turned down, and the code went on.
     #[strum(to_string = "Unchecked result")]
     UncheckedResult,
@@ -64,7 +67,7 @@ pub(crate) enum Anomaly {
     /// A deadlock: both hold a shared lock on a row, and then want to write it.
     #[strum(to_string = "Lock upgrade")]
     LockUpgrade,
-    /// The database aborted a transaction to prevent a race, and the code did not retry it.
+    /// The database aborted a transaction in a conflict, and the code did not retry it.
     #[strum(to_string = "Missing retry")]
     MissingRetry,
     /// An operation failed after some of its writes were committed.
@@ -103,6 +106,7 @@ enum Detector {
 }
 
 const RETRIES: &[Verdict] = &[Verdict::Retry, Verdict::Repeat];
+const FAILURES: &[Verdict] = &[Verdict::Error, Verdict::Leftover];
 const LOSSES: &[Verdict] = &[Verdict::LostEvent, Verdict::PartialLoss];
 
 /// The first row that matches explains a finding, so a specific one comes before a general one.
@@ -110,16 +114,18 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::UnrecognizedRepeat, InRun(RETRIES, failures::unrecognized_repeat)),
     (Anomaly::PartialCommit, InRun(RETRIES, failures::interrupted_attempt)),
     (Anomaly::SwallowedError, InRun(LOSSES, failures::swallowed_error)),
+    (Anomaly::MissingRetry, InRun(FAILURES, deadlock::missing_retry)),
     (Anomaly::PartialCommit, InRun(&[Verdict::Leftover], failures::partial_commit)),
-    (Anomaly::MissingRetry, InRun(&[Verdict::Error], deadlock::missing_retry)),
+    (Anomaly::BusyLock, InRun(FAILURES, locks::unhandled_refusal)),
     (Anomaly::CheckThenAct, InRun(&[Verdict::Error], failures::duplicate_object)),
-    (Anomaly::ExpiredLock, InRun(&[Verdict::LeaseExpired], locks::expired)),
+    (Anomaly::ExpiredLock, InRun(&[Verdict::LeaseExpired, Verdict::Error], locks::expired)),
     (Anomaly::LockOrder, InRun(&[Verdict::InsertOrder], deadlock::opposite_inserts)),
     (Anomaly::GapLock, InDeadlock(deadlock::gap_lock)),
     (Anomaly::LockUpgrade, InDeadlock(deadlock::lock_upgrade)),
     (Anomaly::LockOrder, InDeadlock(deadlock::lock_order)),
     (Anomaly::LockOrder, InDeadlock(deadlock::table_order)),
     (Anomaly::StaleCache, InCycle(cycle::stale_cache)),
+    (Anomaly::InterleavedWrites, InCycle(cycle::row_and_key)),
     (Anomaly::UncheckedResult, InCycle(locks::ignored_refusal)),
     (Anomaly::JobBeforeCommit, InCycle(cycle::job_before_commit)),
     (Anomaly::HandledConflict, InCycle(cycle::handled_conflict)),
@@ -136,7 +142,9 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::WriteSkew, OfStaleRead(stale_read::insert_during_wait)),
     (Anomaly::OldSnapshot, OfStaleRead(stale_read::old_snapshot)),
     (Anomaly::ReadSkew, OfStaleRead(stale_read::read_skew)),
-    (Anomaly::CheckThenAct, OfStaleWrite(stale_read::stale_key)),
+    (Anomaly::CheckThenAct, OfStaleWrite(stale_key::double_miss)),
+    (Anomaly::LostUpdate, OfStaleWrite(stale_key::lost_update)),
+    (Anomaly::CheckThenAct, OfStaleWrite(stale_key::check_then_act)),
     (Anomaly::LostUpdate, OfStaleWrite(stale_read::overwriting_upsert)),
     (Anomaly::LostUpdate, OfStaleWrite(stale_read::stale_total)),
     (Anomaly::MissingRow, OfStaleWrite(stale_read::missing_row)),
@@ -144,6 +152,7 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::LostUpdate, OfStaleWrite(stale_read::lost_update)),
     (Anomaly::CheckThenAct, OfStaleWrite(stale_read::check_then_act)),
     (Anomaly::WriteSkew, InRun(&[Verdict::Race], failures::overlapping_calls)),
+    (Anomaly::CheckThenAct, InRun(&[Verdict::Race], stale_key::repeated_write)),
 ];
 
 pub(super) fn detect(run: FailedRun<'_>, cycle: Option<Cycle>) -> Option<(Anomaly, Explanation)> {

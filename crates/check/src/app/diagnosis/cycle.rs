@@ -34,7 +34,7 @@ fn noticed_conflict(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<(S
     let uses_rivals_table = rivals_table.is_none_or(|it| step.statement.tables.contains(it));
     let (event, advice) = match &step.reply {
         Reply::Rows { count: 0, .. } if step.statement.is_locking() => {
-            ("locking read found no row", Advice::CheckLockedRow)
+            ("locking read found no row", Advice::ReadUnderLock)
         }
         _ if step.is_void_write() && uses_rivals_table => {
             ("write changed no row", Advice::CheckRowCount)
@@ -77,14 +77,12 @@ pub(super) fn handled_conflict(run: FailedRun<'_>, cycle: Cycle) -> Option<Expla
         }
         let cause = format!("{event}, and {victim} sent it again.");
         let culprits = [refused, harmful.unwrap_or(repeat)];
-        return Some(
-            Explanation::new(cause, Advice::RollBackAttempt).at(&culprits).beside([repeat]),
-        );
+        return Some(Explanation::new(cause, None).at(&culprits).beside([repeat]));
     }
 
     let cause = format!("{event}. {victim} then made another write, and failed.");
     let write = harmful.filter(|_| timeline.has_failed(refused))?;
-    Some(Explanation::new(cause, Advice::GuardLaterWrite).at(&[refused, write]))
+    Some(Explanation::new(cause, None).at(&[refused, write]))
 }
 
 /// ```text
@@ -157,11 +155,8 @@ pub(super) fn read_back(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Optio
     let cause = format!(
         "{victim} used a second statement to read back its write, and {rival} wrote in between."
     );
-    let advice = if read.statement.kind == Kind::Redis {
-        Advice::UseRedisReply
-    } else {
-        Advice::UseReturning
-    };
+    let advice =
+        if read.statement.kind == Kind::Redis { Advice::RedisScript } else { Advice::UseReturning };
     Some(Explanation::new(cause, advice).at(&[out.from, back.to]).beside(timeline.twin(back.to)))
 }
 
@@ -170,20 +165,25 @@ pub(super) fn read_back(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Optio
 /// B:                    UPDATE price = 6, DEL cache
 /// ```
 pub(super) fn stale_cache(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
+    let keys = &run.timeline[cycle.back.to].statement.keys;
+    row_and_key(run, cycle).filter(|_| keys.iter().any(|key| run.is_cache(key)))
+}
+
+/// The same for any key.
+pub(super) fn row_and_key(run: FailedRun<'_>, cycle: Cycle) -> Option<Explanation> {
     let Cycle { out, back } = cycle;
     let timeline = run.timeline;
     let [victim, rival] = [back.to, back.from].map(|step| timeline.actor(step));
-    let explanation = if timeline.visible_at(out.to) > Some(timeline.time(back.from)) {
-        let cause = format!(
+    let cause = if timeline.visible_at(out.to) > Some(timeline.time(back.from)) {
+        format!(
             "{rival} changed the key before its write was committed, and {victim} then set the key again."
-        );
-        Explanation::new(cause, Advice::VersionedKey)
+        )
     } else {
-        let cause =
-            format!("{victim} wrote the key after {rival} had changed both the row and the key.");
-        Explanation::new(cause, Advice::LockUntilCached)
+        format!("{victim} wrote the key after {rival} had changed both the row and the key.")
     };
-    cycle.is_through_cache(timeline).then(|| explanation.at(&[out.from, back.to]))
+    let explanation = Explanation::new(cause, Advice::LockAcross { step: "write to Redis" });
+    (cycle.is_through_cache(timeline) && timeline[out.from].statement.kind != Kind::Call)
+        .then(|| explanation.at(&[out.from, back.to]))
 }
 
 /// ```text
@@ -201,9 +201,11 @@ pub(super) fn interleaved_writes(run: FailedRun<'_>, cycle: Cycle) -> Option<Exp
     }
     let [victim, rival] = [back.to, back.from].map(|step| timeline.actor(step));
     let advice = match [out.from, back.to].map(|step| timeline[step].statement.kind) {
-        [Kind::Write, Kind::Write] => Advice::OneTransaction,
-        [Kind::Redis, Kind::Redis] => Advice::OneRedisTransaction,
-        _ => Advice::LockAcrossWrites,
+        [Kind::Write, Kind::Write] => Some(Advice::OneTransaction),
+        [Kind::Redis, Kind::Redis] => Some(Advice::RedisScript),
+        [Kind::Write, Kind::Call] => Some(Advice::LockAcross { step: "call" }),
+        [Kind::Write, _] | [_, Kind::Write] => Some(Advice::LockAcross { step: "second write" }),
+        _ => None,
     };
     let cause = if timeline[out.to].is_read() {
         format!("{rival} ran between two writes of {victim}, and saw only the first.")

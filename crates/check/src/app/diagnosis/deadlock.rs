@@ -11,6 +11,7 @@ use crate::app::{
         overlap::{Access, Overlap, overlap},
         statement::{parsed::Statement, reply::Conflict, sql_facts::Kind},
         step::StepIndex,
+        verdict::Verdict,
     },
 };
 
@@ -128,7 +129,7 @@ pub(super) fn gap_lock(
     let explanation = Explanation::new(
         "Both locked a row that does not exist. MySQL gives both a lock on that gap, and each blocks \
          the other's insert.",
-        if run.is_refused_serially(own) { Advice::InsertOrRefuse } else { Advice::Upsert },
+        if run.is_refused_serially(own) { Advice::InsertOrRefuse } else { Advice::InsertAndRead },
     );
     Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
 }
@@ -159,21 +160,16 @@ pub(super) fn lock_upgrade(
         is_key_check || is_shared_read
     })?;
 
-    let (cause, advice) = match timeline[own].statement.is_insert() {
-        true => (
-            format!(
-                "Each insert took a shared lock on the row of {table} that it refers to, so neither can lock that row exclusively."
-            ),
-            Advice::LockBeforeInsert,
-        ),
-        false => (
-            format!(
-                "Both hold a shared lock on the row of {table}, so neither can lock it exclusively."
-            ),
-            Advice::ExclusiveLock,
-        ),
+    let cause = if timeline[own].statement.is_insert() {
+        format!(
+            "Each insert took a shared lock on the row of {table} that it refers to, so neither can lock that row exclusively."
+        )
+    } else {
+        format!(
+            "Both hold a shared lock on the row of {table}, so neither can lock it exclusively."
+        )
     };
-    let explanation = Explanation::new(cause, advice);
+    let explanation = Explanation::new(cause, Advice::LockFirst);
     Some(explanation.at(&[own, cycle[0]]).beside([rival, cycle[1]]))
 }
 
@@ -183,16 +179,26 @@ pub(super) fn lock_upgrade(
 /// A: BEGIN, SELECT,                UPDATE -> serialization failure, 500
 /// B:                UPDATE, COMMIT
 /// ```
-pub(super) fn missing_retry(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
-    let is_failure =
-        |it: &StepIndex| timeline[*it].reply.conflict() == Some(Conflict::Serialization);
-    let failure = timeline.all().find(is_failure)?;
-    let is_fatal = timeline.run.outcome.errors.contains_key(&timeline[failure].role());
+pub(super) fn missing_retry(
+    run @ FailedRun { timeline, .. }: FailedRun<'_>,
+) -> Option<Explanation> {
+    let is_abort = |it: &StepIndex| {
+        matches!(timeline[*it].reply.conflict(), Some(Conflict::Serialization | Conflict::Deadlock))
+    };
+    let failure = timeline.all().find(is_abort)?;
+    let is_fatal = if run.harm.verdict == Verdict::Leftover {
+        // A retry would not undo a write that the operation skips when it comes second.
+        let stays =
+            |it| timeline.is_lasting(it) && run.is_harmful(it) && run.is_skipped_serially(it);
+        timeline.has_failed(failure) && !timeline.before(failure).any(stays)
+    } else {
+        timeline.run.outcome.errors.contains_key(&timeline[failure].role())
+    };
     let first = timeline.before(failure).find(|it| timeline.share_transaction(*it, failure));
     let label = timeline[first.unwrap_or(failure)].statement.label();
     let has_retried = timeline.after(failure).any(|it| timeline[it].statement.label() == label);
     let cause = format!(
-        "The database aborted {}'s transaction to prevent a race, and the code did not run it again.",
+        "The database aborted {}'s transaction in a conflict, and the code did not run it again.",
         timeline.actor(failure)
     );
     let steps = [first.unwrap_or(failure), failure];

@@ -10,82 +10,47 @@ use crate::app::model::{
     verdict::Verdict,
 };
 
-/// What the user should change. `report/advice_text.rs` has the words.
-#[derive(Debug, Clone)]
+/// The one change that the user should make. `report/advice_text.rs` has the words. Each variant
+/// needs a case whose twin follows it.
+#[derive(Debug, Clone, strum::IntoStaticStr, strum::VariantNames)]
 pub(crate) enum Advice {
     AdvisoryLock,
-    AtomicRedisCommand,
     CallAfterWrite,
     CheckLockResult,
-    CheckLockedRow,
     CheckRowCount,
-    CommitBeforeRelease,
     CommitWithRecord,
     ComputeInUpsert,
-    ConstraintForCheck,
+    CounterRow,
     EnqueueAfterCommit,
-    ExclusiveLock,
-    GuardLaterWrite,
+    HandleBusyLock,
     HoldLockUntilCommit,
     IdempotencyKey,
+    InsertAndRead,
+    InsertBeforeCall { table: String },
     InsertOrRefuse,
-    LockAcrossWrites,
-    LockBeforeInsert,
-    LockBeforeSavepoint,
-    LockInCheck,
+    LockAcross { step: &'static str },
+    LockCommonRow,
+    LockFirst,
     LockInTransaction,
-    LockParentBeforeDelete,
-    LockParentOrConstrain,
-    LockParentThenRead,
-    LockUntilCached,
-    OneRedisTransaction,
+    LockRow { is_transaction: bool, joined_table: Option<String> },
+    OneSnapshot { is_one_commit: bool },
     OneTransaction,
-    PrepareOrOneTransaction,
     ReadCommitted,
-    ReadCommittedOrLock,
     ReadUnderLock,
     RecordEventId,
-    RefuseAfterViolation,
+    RedisScript,
     ReportFailure,
     RetryTransaction,
-    RollBackAttempt,
-    RollBackOnFailure,
     RowLockForLease,
-    Sequence,
+    ScriptForLease,
+    Serializable,
     SortLocks,
     SortRows,
     StopAfterViolation,
-    Upsert,
-    UseRedisReply,
-    UseReturning,
-    VersionedKey,
-    HandleViolation,
-    InsertBeforeCall { table: String },
-    LockCommonRow { is_transaction: bool },
-    LockRow(RowLock),
-    OneSnapshot { is_one_commit: bool },
-    RelativeTotal { table: String },
     UniqueConstraint { table: String, columns: Vec<String> },
-}
-
-#[derive(Debug, Clone)]
-pub(crate) struct RowLock {
-    pub read: LockedRead,
-    pub is_transaction: bool,
-    pub has_call: bool,
-    /// The table to lock, if the read has several.
-    pub joined_table: Option<String>,
-    /// A column that the write only stores as it was read, as an ORM does when it saves a whole row.
-    pub written_back: Option<String>,
-}
-
-/// Which read should lock its row.
-#[derive(Debug, Clone, Copy)]
-pub(crate) enum LockedRead {
-    Stale,
-
-    /// The stale read cannot lock what it has missed, so a new one must come before it.
-    Additional,
+    UseReturning,
+    Watch,
+    WatchBeforeWork,
 }
 
 /// A fix that the proxies or the testbed can apply without changing the application.
@@ -157,7 +122,8 @@ impl Trial {
 #[derive(Debug, Clone)]
 pub(crate) struct Explanation {
     pub cause: String,
-    pub advice: Advice,
+    /// `None` if no tested advice fits.
+    pub advice: Option<Advice>,
     /// The steps whose source lines matter.
     pub culprits: Vec<StepIndex>,
     /// Further steps that a reader needs.
@@ -169,10 +135,10 @@ pub(crate) struct Explanation {
 }
 
 impl Explanation {
-    pub(super) fn new(cause: impl Into<String>, advice: Advice) -> Self {
+    pub(super) fn new(cause: impl Into<String>, advice: impl Into<Option<Advice>>) -> Self {
         Self {
             cause: cause.into(),
-            advice,
+            advice: advice.into(),
             culprits: Vec::new(),
             context: Vec::new(),
             candidates: Vec::new(),

@@ -8,20 +8,20 @@ use crate::app::{
             record::Source,
             record_diff::{Cell, DiffKind, RecordDiff},
         },
+        data_keys,
         graph::Graph,
         harm::Harm,
         outcome::Run,
         timeline::Timeline,
     },
     model::{
+        clock,
         ids::Role,
         redis_key,
-        statement::{
-            reply::{Conflict, Reply},
-            sql_facts::Verb,
-        },
+        statement::{reply::Conflict, sql_facts::Verb},
         step::{Step, StepIndex},
-        table, word_lists,
+        table::{self, Change},
+        word_lists,
     },
 };
 
@@ -59,40 +59,25 @@ impl FailedRun<'_> {
         self.as_second(write).is_some_and(|run| !run.steps_of(own.role()).any(is_same))
     }
 
-    /// The wrong cell whose value a read has returned, if it returns the right one when its operation
-    /// comes second.
-    pub(super) fn cell_from(&self, read: StepIndex) -> Option<&Cell> {
-        let own = &self.timeline[read];
-        let Reply::Rows { first: stale, .. } = &own.reply else { return None };
-        let steps = self.as_second(read).filter(|_| own.is_read())?.steps_of(own.role());
-        let mut twins = steps.filter(|step| step.statement.label() == own.statement.label());
-        let Reply::Rows { first: fresh, .. } = &twins.nth(self.timeline.occurrence(read))?.reply
-        else {
-            return None;
-        };
-        let rows =
-            self.harm.differences.iter().filter(|difference| difference.source == Source::Table);
-        let mut cells = rows.flat_map(|difference| match &difference.kind {
-            DiffKind::Changed { cells } => &cells[..],
-            _ => &[],
-        });
-        cells.find(|cell| {
-            stale.iter().zip(fresh).any(|(stale, fresh)| {
-                stale.trim_matches('\'') == cell.value
-                    && fresh.trim_matches('\'') == cell.serial_value
-            })
-        })
+    pub(super) fn is_cache(&self, key: &[u8]) -> bool {
+        data_keys::is_cache(&[self.timeline.run, self.serial[0], self.serial[1]], key)
     }
 
-    /// Whether a row that the serial runs change had the wrong value of this cell before them.
-    pub(super) fn is_seed_value(&self, table: &str, cell: &Cell) -> bool {
-        let changes = self.serial.iter().flat_map(|run| &run.state.changes);
-        changes
-            .filter(|change| change.count < 0 && table::word(&change.table.name) == table)
-            .flat_map(|change| change.table.columns.iter().zip(&change.row))
-            .any(|(column, value)| {
-                column.name == cell.column && value.as_deref().unwrap_or("NULL") == cell.value
-            })
+    /// Whether a column holds a time that is no part of the harm, as an ORM's `updated_at` does.
+    pub(super) fn is_timestamp(&self, table: &str, column: &str) -> bool {
+        let state = &self.timeline.run.state;
+        let rows = state.changes.iter().filter(|it| table::word(&it.table.name) == table);
+        let is_time = rows.flat_map(Change::cells).any(|(own, value)| {
+            own.name.eq_ignore_ascii_case(column) && clock::offset(value, state.clock).is_some()
+        });
+        is_time && !self.wrong_cells().any(|cell| cell.column.eq_ignore_ascii_case(column))
+    }
+
+    pub(super) fn wrong_cells(&self) -> impl Iterator<Item = &Cell> {
+        self.harm.differences.iter().flat_map(|difference| match &difference.kind {
+            DiffKind::Changed { cells } => &cells[..],
+            _ => &[],
+        })
     }
 
     /// Whether a write that was turned down is so in a serial run too, where its operation goes on and

@@ -77,13 +77,14 @@ pub(super) fn partial_commit(run: FailedRun<'_>) -> Option<Explanation> {
     let is_unseen_request =
         timeline.run.exchanges.is_empty() && timeline[write].session != timeline[refusal].session;
     let advice = if timeline[write].statement.kind == Kind::Call {
-        Advice::CallAfterWrite
+        Some(Advice::CallAfterWrite)
     } else if is_unseen_request {
-        Advice::PrepareOrOneTransaction
+        // No transaction can span two requests.
+        None
     } else if timeline[write].request != timeline[refusal].request {
         return None;
     } else {
-        Advice::RollBackOnFailure
+        Some(Advice::OneTransaction)
     };
     let cause = format!(
         "{} failed after an earlier step of it had already taken effect.",
@@ -178,7 +179,7 @@ pub(super) fn overlapping_calls(FailedRun { timeline, .. }: FailedRun<'_>) -> Op
             "{victim} called {name} before {rival}'s call was committed, so its check missed \
              that write."
         );
-        let explanation = Explanation::new(cause, Advice::LockInCheck).at(&[call]).beside([first]);
+        let explanation = Explanation::new(cause, Advice::Serializable).at(&[call]).beside([first]);
         Some(Explanation { hides_cycle: true, ..explanation.trying([Candidate::Serializable]) })
     })
 }

@@ -7,13 +7,14 @@ use crate::app::{
         failed_run::FailedRun,
         stale_read::StaleRead,
     },
-    judge::timeline::Timeline,
+    judge::{contention, timeline::Timeline},
     model::{
         statement::{
             parsed::Statement,
             sql_facts::{IfLocked, Kind, Lock},
         },
         step::{Step, StepIndex},
+        verdict::Verdict,
     },
 };
 
@@ -80,11 +81,56 @@ fn locks_of(
 pub(super) fn expired(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
     let is_grant = |step: &Step| step.statement.is_redis_claim() && step.has_effect();
     let mut grants = timeline.all().filter(|step| is_grant(&timeline[*step]));
-    let first = grants.next()?;
+    let first = grants.next().filter(|_| timeline.run.outcome.has_expired_lease)?;
     let holder = timeline.actor(first);
     let cause =
         format!("{holder}'s lock expired while it was paused, and the other one acquired it.");
-    Some(Explanation::new(cause, Advice::RowLockForLease).at(&[first]).beside(grants.next()))
+    let has_work = |kind| {
+        timeline.all().any(|it| timeline.is_lasting(it) && timeline[it].statement.kind == kind)
+    };
+    let advice = match (has_work(Kind::Write), has_work(Kind::Call)) {
+        (true, _) => Some(Advice::RowLockForLease),
+        (false, false) => Some(Advice::ScriptForLease),
+        (false, true) => None,
+    };
+    Some(Explanation::new(cause, advice).at(&[first]).beside(grants.next()))
+}
+
+fn is_refused(step: &Step) -> bool {
+    step.is_refused_lock() && step.statement.facts.if_locked != IfLocked::SkipRows
+}
+
+/// The lock has prevented the race, and the operation died instead of going on.
+///
+/// ```text
+/// A: SET lock NX -> OK,                          INSERT, DEL lock
+/// B:                    SET lock NX -> nil, 500
+/// ```
+pub(super) fn unhandled_refusal(run: FailedRun<'_>) -> Option<Explanation> {
+    let timeline = run.timeline;
+    let is_busy = |lock: StepIndex| {
+        is_refused(&timeline[lock])
+            || timeline[lock].statement.is_script()
+                && contention::is_refused_claim(timeline.run, lock)
+    };
+    let lock = timeline.all().rfind(|step| {
+        timeline.run.outcome.errors.contains_key(&timeline[*step].role()) && is_busy(*step)
+    })?;
+    // What it sends first when it holds the lock.
+    let Step { slot, statement, .. } = &timeline[lock];
+    let protected = run.serial.map(|serial| {
+        let labels = serial.steps_of(slot.role()).map(|step| step.statement.label());
+        labels.skip_while(|label| *label != statement.label()).nth(1)
+    });
+    let goes_on = timeline.after(lock).map(|step| &timeline[step]).any(|later| {
+        later.reply.conflict().is_some() || protected.contains(&Some(later.statement.label()))
+    });
+    let holder = timeline.of_others(lock).find(|it| is_same_lock(&timeline[lock], &timeline[*it]));
+    let cause = format!("{slot} found the lock taken, and ended with an error.");
+    // A refusal would leave the same writes behind.
+    let advice = (run.harm.verdict == Verdict::Error).then_some(Advice::HandleBusyLock);
+    let explanation = Explanation::new(cause, advice).at(&[lock]).beside(holder);
+    (!goes_on).then_some(Explanation { hides_cycle: true, ..explanation })
 }
 
 /// A try-lock that was refused, after which the operation did its work.
@@ -95,9 +141,6 @@ pub(super) fn expired(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Expla
 /// ```
 pub(super) fn ignored_refusal(run: FailedRun<'_>, _: Cycle) -> Option<Explanation> {
     let timeline = run.timeline;
-    let is_refused = |step: &Step| {
-        step.is_refused_lock() && step.statement.facts.if_locked != IfLocked::SkipRows
-    };
     timeline.all().filter(|step| is_refused(&timeline[*step])).find_map(|lock| {
         let is_retry = |later: StepIndex| is_same_lock(&timeline[lock], &timeline[later]);
         let write = timeline.after(lock).find(|later| timeline.is_lasting_work(*later))?;
@@ -138,7 +181,7 @@ pub(super) fn ended_with_transaction(stale: StaleRead<'_>) -> Option<Explanation
     } else {
         let cause =
             "The rollback to a savepoint released the lock, which was taken after that savepoint.";
-        Explanation::new(cause, Advice::LockBeforeSavepoint)
+        Explanation::new(cause, Advice::HoldLockUntilCommit)
     };
     Some(explanation.at(&[lock, write]).beside([end]))
 }
@@ -156,13 +199,14 @@ pub(super) fn released_before_commit(stale: StaleRead<'_>) -> Option<Explanation
         let lock = lock.filter(|lock| timeline.actor(*lock) == timeline.actor(write))?;
         let release =
             timeline.after(lock).find(|later| releases(&timeline[*later], &timeline[lock]))?;
-        let (moment, advice) = match timeline.time(release) {
+        let moment = match timeline.time(release) {
             time if time >= timeline.visible_at(write)? => return None,
-            time if time > timeline.time(write) => ("its commit", Advice::CommitBeforeRelease),
-            _ => ("its write", Advice::HoldLockUntilCommit),
+            time if time > timeline.time(write) => "its commit",
+            _ => "its write",
         };
         let cause = format!("{} released the lock before {moment}.", timeline.actor(lock));
-        let explanation = Explanation::new(cause, advice).at(&[release, write]);
+        let explanation =
+            Explanation::new(cause, Advice::HoldLockUntilCommit).at(&[release, write]);
         Some(explanation.beside([lock]).beside(timeline.twin(lock)))
     })
 }

@@ -5,7 +5,7 @@ use std::{cmp, collections::BTreeSet};
 use crate::app::{
     diagnosis::{
         blame::Cycle,
-        explanation::{Advice, Candidate, Explanation, LockedRead, RowLock},
+        explanation::{Advice, Candidate, Explanation},
         failed_run::FailedRun,
     },
     judge::{
@@ -50,7 +50,7 @@ pub(super) struct StaleRead<'a> {
     /// Whether the read is a check inside a write.
     is_hidden: bool,
     out: Dependency,
-    back: Dependency,
+    pub back: Dependency,
 }
 
 impl<'a> StaleRead<'a> {
@@ -123,7 +123,11 @@ impl<'a> StaleRead<'a> {
     fn overwrites(self) -> bool {
         let [earlier, later] =
             [self.back.from, self.back.to].map(|it| &self.timeline[it].statement);
-        let is_shared = |column: &str| earlier.is_insert() || earlier.clauses.assigns(column);
+        let table = later.target.as_deref().unwrap_or_default();
+        let is_shared = |column: &str| {
+            (earlier.is_insert() || earlier.clauses.assigns(column))
+                && !self.run.is_timestamp(table, column)
+        };
         self.back.kind == DependencyKind::WriteWrite
             && later.clauses.assignments.iter().any(|it| !it.is_relative && is_shared(&it.column))
             && !self.upserts_other_row()
@@ -168,7 +172,7 @@ impl<'a> StaleRead<'a> {
         format!("{}, and then overwrote {}'s write.", self.premise(), self.rival)
     }
 
-    fn explain(self, cause: String, advice: Advice) -> Explanation {
+    fn explain(self, cause: String, advice: impl Into<Option<Advice>>) -> Explanation {
         Explanation::new(cause, advice).at(&[self.read, self.write])
     }
 
@@ -200,14 +204,14 @@ fn decided_write(run: FailedRun<'_>, Cycle { out, back }: Cycle) -> Option<StepI
 pub(super) fn check_inside_write(stale: StaleRead<'_>) -> Option<Explanation> {
     let StaleRead { victim, rival, .. } = stale;
     let [statement, ..] = stale.statements();
-    let is_guarded_insert = statement.is_insert() && statement.facts.has_not_exists;
-    let advice = if is_guarded_insert { Advice::ConstraintForCheck } else { Advice::LockInCheck };
     let subject =
         statement.routine().map_or("statement".to_owned(), |name| format!("call of {name}"));
     let cause = format!(
         "{victim}'s {subject} makes a check of its own, and began before {rival}'s write was committed."
     );
-    stale.is_hidden.then(|| stale.explain(cause, advice).trying([Candidate::Serializable]))
+    stale
+        .is_hidden
+        .then(|| stale.explain(cause, Advice::Serializable).trying([Candidate::Serializable]))
 }
 
 /// ```text
@@ -219,7 +223,7 @@ pub(super) fn delete_missed_insert(stale: StaleRead<'_>) -> Option<Explanation> 
     let [reader, _, missed] = stale.statements();
     let cause = format!("{victim}'s `DELETE` did not see the rows that {rival} inserted.");
     (reader.facts.verb == Verb::Delete && missed.is_insert())
-        .then(|| stale.explain(cause, Advice::LockParentBeforeDelete))
+        .then(|| stale.explain(cause, Advice::LockCommonRow))
 }
 
 /// ```text
@@ -232,7 +236,7 @@ pub(super) fn insert_during_wait(stale: StaleRead<'_>) -> Option<Explanation> {
         "{victim}'s read waited for a lock, but did not see the row that {rival} inserted meanwhile. `FOR UPDATE` locks only rows that exist."
     );
     (stale.is_after_commit && timeline.has_waited(read))
-        .then(|| stale.explain(cause, Advice::LockParentThenRead))
+        .then(|| stale.explain(cause, Advice::LockCommonRow))
 }
 
 /// ```text
@@ -246,7 +250,7 @@ pub(super) fn old_snapshot(stale: StaleRead<'_>) -> Option<Explanation> {
         "{victim} read after {rival}'s commit, but from a snapshot that its transaction had taken before."
     );
     let lock = Candidate::ForUpdate(timeline[read].statement.label());
-    let explanation = stale.explain(cause, Advice::ReadCommittedOrLock).beside(first);
+    let explanation = stale.explain(cause, Advice::ReadCommitted).beside(first);
     stale
         .is_after_commit
         .then(|| explanation.trying((timeline.occurrence(read) == 0).then_some(lock)))
@@ -262,21 +266,27 @@ pub(super) fn read_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     let cause = format!(
         "One of {victim}'s reads saw a write of {rival}, and another one missed a write of {rival}."
     );
-    (back.kind == DependencyKind::WriteRead && timeline[back.to].is_read()).then(|| {
-        stale.explain(cause, Advice::OneSnapshot { is_one_commit }).at(&[stale.read, back.to])
-    })
-}
-
-/// ```text
-/// A: GET stock -> 1,                             SET stock 0
-/// B:                 GET stock -> 1, SET stock 0
-/// ```
-pub(super) fn stale_key(stale: StaleRead<'_>) -> Option<Explanation> {
-    let StaleRead { victim, rival, .. } = stale;
-    let [reader, ..] = stale.statements();
-    let cause =
-        format!("{victim} had read the key before {rival} changed it, and acted on the old value.");
-    (reader.kind == Kind::Redis).then(|| stale.explain(cause, Advice::AtomicRedisCommand))
+    if back.kind != DependencyKind::WriteRead || !timeline[back.to].is_read() {
+        return None;
+    }
+    let reads = [stale.read, back.to].map(|step| &timeline[step].statement);
+    // It may have failed before its write, which a snapshot would only make fail too.
+    let mut steps = stale.run.serial.iter().flat_map(|run| run.steps_of(victim.role()));
+    let writes_it = steps.any(|step| {
+        step.statement.target.iter().any(|table| reads.iter().any(|it| it.tables.contains(table)))
+    });
+    let explanation = match reads.map(|read| read.kind == Kind::Redis) {
+        [true, true] => stale.explain(cause, Advice::RedisScript),
+        [false, false]
+            if writes_it && reads[0].tables == reads[1].tables && missed == back.from =>
+        {
+            with_row_lock(stale, cause)
+        }
+        [false, false] if writes_it => stale.explain(cause, Advice::LockCommonRow),
+        [false, false] => stale.explain(cause, Advice::OneSnapshot { is_one_commit }),
+        _ => stale.explain(cause, None),
+    };
+    Some(explanation.at(&[stale.read, back.to]))
 }
 
 /// ```text
@@ -303,9 +313,9 @@ pub(super) fn overwriting_upsert(stale: StaleRead<'_>) -> Option<Explanation> {
 pub(super) fn stale_total(stale: StaleRead<'_>) -> Option<Explanation> {
     let [reader, writer, missed] = stale.statements();
     let is_total = missed.is_insert() || !reader.facts.aggregates.is_empty();
-    let table = writer.target.clone().filter(|_| writer.target != missed.target)?;
-    (stale.overwrites() && is_total && stale.run.is_harmful(stale.write))
-        .then(|| stale.explain(stale.overwrite_cause(), Advice::RelativeTotal { table }))
+    let is_other_table = writer.target.is_some() && writer.target != missed.target;
+    (stale.overwrites() && is_total && is_other_table && stale.run.is_harmful(stale.write))
+        .then(|| stale.explain(stale.overwrite_cause(), Advice::LockCommonRow))
 }
 
 /// ```text
@@ -333,22 +343,22 @@ pub(super) fn missing_row(stale: StaleRead<'_>) -> Option<Explanation> {
         timeline[later].statement.label() == writer.label() && timeline.is_lasting(later)
     });
     let inserts_too = writer.target == missed.target && writer.is_insert();
+    // If both rows belong there, a constraint on the condition would reject a right one.
     let is_needed_row = victim.is_operation() && !stale.run.is_skipped_serially(write);
 
     Some(if timeline[write].reply.conflict() == Some(Conflict::Constraint) && !is_retried {
         let is_refused = stale.run.is_refused_serially(write);
         stale.explain(
             cause,
-            if is_refused { Advice::RefuseAfterViolation } else { Advice::HandleViolation },
+            if is_refused { Advice::StopAfterViolation } else { Advice::InsertAndRead },
         )
     } else if writer.kind == Kind::Call {
         stale.explain(cause, Advice::InsertBeforeCall { table })
-    } else if inserts_too && is_needed_row {
-        // Both rows belong there, so a constraint on the condition would reject a right one.
-        let is_transaction = timeline.share_transaction(read, write);
-        stale.explain(cause, Advice::LockCommonRow { is_transaction }).trying(stale.serializable())
-    } else if reader.is_by_unique_key || !seeks_one_row(&timeline[read], missed) {
-        stale.explain(cause, Advice::LockParentOrConstrain).trying(stale.serializable())
+    } else if inserts_too && is_needed_row
+        || reader.is_by_unique_key
+        || !seeks_one_row(&timeline[read], missed)
+    {
+        stale.explain(cause, Advice::LockCommonRow).trying(stale.serializable())
     } else {
         let index = Candidate::UniqueIndex { table: table.clone(), columns: columns.clone() };
         let explanation = stale.explain(cause, Advice::UniqueConstraint { table, columns });
@@ -401,14 +411,12 @@ pub(super) fn write_skew(stale: StaleRead<'_>) -> Option<Explanation> {
     let cause = format!(
         "{victim}'s read{own} missed {rival}'s write, and {rival}'s read{other} missed {victim}'s. They wrote different rows."
     );
-    if reader.facts.aggregates.contains(&Aggregate::Max) && writer.is_insert() {
-        return Some(stale.explain(cause, Advice::Sequence));
+    // A maximum that can refuse the insert, such as the highest bid, is no running number.
+    let always_inserts = writer.is_insert() && !stale.run.is_skipped_serially(stale.write);
+    if reader.facts.aggregates.contains(&Aggregate::Max) && always_inserts {
+        return Some(stale.explain(cause, Advice::CounterRow));
     }
-
-    let is_transaction = stale.serializable().is_some();
-    Some(
-        stale.explain(cause, Advice::LockCommonRow { is_transaction }).trying(stale.serializable()),
-    )
+    Some(stale.explain(cause, Advice::LockCommonRow).trying(stale.serializable()))
 }
 
 /// ```text
@@ -430,7 +438,19 @@ pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
         && write == back.to
         && !sets_same_state
         && last.clauses.assignments.iter().any(is_read);
-    let is_lost = stale.run.is_harmful(back.to) || is_computed;
+    // Two successes have then left the data of one.
+    let is_only_trace =
+        stale.run.harm.verdict == Verdict::Race && stale.run.harm.differences.is_empty();
+    let is_increment = |cell: &Cell| {
+        let mut increments = last.clauses.assignments.iter().filter(|it| it.is_relative);
+        increments.any(|it| it.column.eq_ignore_ascii_case(&cell.column))
+    };
+    // Both changes were then applied, whatever else the statement sets.
+    let mut cells = stale.run.wrong_cells().peekable();
+    if cells.peek().is_some() && cells.all(is_increment) {
+        return None;
+    }
+    let is_lost = stale.run.is_harmful(back.to) || is_computed || is_only_trace;
     (stale.overwrites() && missed.target == last.target && is_lost)
         .then(|| with_row_lock(stale, stale.overwrite_cause()))
 }
@@ -447,7 +467,7 @@ pub(super) fn check_then_act(stale: StaleRead<'_>) -> Option<Explanation> {
         && missed.is_insert()
         && stale.timeline.has_failed(stale.write);
     Some(if is_duplicate && stale.run.is_refused_serially(stale.write) {
-        stale.explain(cause, Advice::RefuseAfterViolation)
+        stale.explain(cause, Advice::StopAfterViolation)
     } else {
         with_row_lock(stale, cause)
     })
@@ -455,36 +475,23 @@ pub(super) fn check_then_act(stale: StaleRead<'_>) -> Option<Explanation> {
 
 fn with_row_lock(stale: StaleRead<'_>, cause: String) -> Explanation {
     let StaleRead { timeline, read, write, back, .. } = stale;
-    let [reader, writer, missed] = stale.statements();
+    let [reader, _, missed] = stale.statements();
     let last = cmp::max_by_key(write, back.to, |step| timeline.time(*step));
     let is_transaction = timeline.share_transaction(read, last);
     let may_return_row = reader.facts.aggregates.is_empty()
         && !missed.is_insert()
         && !matches!(timeline[read].reply, Reply::Rows { count: 0, .. });
     let is_lockable = stale.has_found_row() || may_return_row;
-    let locked = if is_lockable { LockedRead::Stale } else { LockedRead::Additional };
     let can_try = is_lockable && is_transaction && reader.kind == Kind::Read;
     let lock = can_try.then(|| Candidate::ForUpdate(reader.label()));
 
-    let saves_whole_row =
-        is_lockable && writer.target == missed.target && writer.clauses.assignments.len() > 1;
-    let is_written_back = |cell: &&Cell| {
-        saves_whole_row
-            && writer.clauses.assigns(&cell.column.to_lowercase())
-            // Otherwise, the read has computed it.
-            && writer.target.as_ref().is_some_and(|table| stale.run.is_seed_value(table, cell))
+    let advice = if is_lockable {
+        let joined_table = stale.table().filter(|_| reader.tables.len() > 1).cloned();
+        let has_lock = is_transaction && reader.is_locking() && !reader.facts.is_shared_lock;
+        (!has_lock).then_some(Advice::LockRow { is_transaction, joined_table })
+    } else {
+        Some(Advice::LockCommonRow)
     };
-    let advice = Advice::LockRow(RowLock {
-        read: locked,
-        is_transaction,
-        has_call: writer.kind == Kind::Call,
-        joined_table: stale.table().filter(|_| is_lockable && reader.tables.len() > 1).cloned(),
-        written_back: stale
-            .run
-            .cell_from(read)
-            .filter(is_written_back)
-            .map(|cell| cell.column.clone()),
-    });
     stale
         .explain(cause, advice)
         .trying(lock)

@@ -27,7 +27,7 @@ pub(super) fn has_skipped_turn(run: &Run, role: Role) -> bool {
 /// A: INSERT locks,                               DELETE locks
 /// B:               INSERT locks -> duplicate key
 /// ```
-fn is_refused_claim(run: &Run, index: StepIndex) -> bool {
+pub(crate) fn is_refused_claim(run: &Run, index: StepIndex) -> bool {
     let claim = &run.steps[index];
     let has_returned_nil = claim.statement.is_script() && claim.reply.is_empty();
     let has_failed = has_returned_nil

@@ -6,6 +6,7 @@ use crate::{
     app::{
         judge::{
             baseline::Baseline,
+            cache_fill,
             comparison::{
                 key_records,
                 record::{self, Effect},
@@ -34,14 +35,38 @@ use crate::{
 pub(super) fn is_data(baseline: &Baseline<'_>, key: &KeyId) -> bool {
     Role::OPERATIONS.into_iter().any(|first| {
         let run = baseline.starting_with(first);
-        let is_modified =
-            [first.other(), Role::Worker].into_iter().any(|role| reads_then_writes(run, role, key));
+        let is_modified = [first.other(), Role::Worker]
+            .into_iter()
+            .any(|role| reads_then_writes(run, role, &key.1));
         run.state.persistent_keys.contains(key) && is_modified && !is_copied_from_rows(run, key)
     })
 }
 
+/// Whether these runs show that a key is a cache: it is a copy of other data, and is never computed
+/// from its own value.
+pub(crate) fn is_cache(runs: &[&Run], key: &[u8]) -> bool {
+    let roles = [Role::A, Role::B, Role::Worker];
+    let is_copy = |run: &&Run| {
+        roles.iter().any(|role| fills(run, *role, key))
+            || run.outcome.keys.keys().any(|id| id.1 == key && is_copied_from_rows(run, id))
+    };
+    let is_modified = |run: &&Run| roles.iter().any(|role| reads_then_writes(run, *role, key));
+    runs.iter().any(is_copy) && !runs.iter().any(is_modified)
+}
+
+/// Whether an operation has missed a key, read elsewhere, and stored the result.
+pub(crate) fn fills(run: &Run, role: Role, key: &[u8]) -> bool {
+    let uses_key = |step: &Step| step.statement.keys.contains(key);
+    let is_source = |step: &Step| !uses_key(step) && !step.has_effect();
+    let mut steps = run.steps_of(role);
+    steps.any(uses_key)
+        && steps.any(is_source)
+        && steps.any(|step| uses_key(step) && step.statement.may_change())
+        && cache_fill::is_fill(run, role, key, false)
+}
+
 /// A write after a miss only fills a cache.
-fn reads_then_writes(run: &Run, role: Role, (_, key): &KeyId) -> bool {
+fn reads_then_writes(run: &Run, role: Role, key: &[u8]) -> bool {
     let mut uses = run.steps_of(role).filter(|step| step.statement.keys.contains(key));
     let is_hit = |step: &Step| {
         let Reply::Value(value) = &step.reply else { return step.is_read() };
@@ -50,7 +75,7 @@ fn reads_then_writes(run: &Run, role: Role, (_, key): &KeyId) -> bool {
         let is_missing = !returns_value && value.parse::<i64>().is_ok_and(|number| number <= 0);
         step.is_read() && !is_missing && !["", "nil", "OK"].contains(&value.as_str())
     };
-    uses.any(is_hit) && uses.any(Step::has_effect)
+    uses.any(is_hit) && uses.any(|step| step.has_effect() && !step.statement.only_sets_ttl())
 }
 
 /// Whether the key ends with a value that the run has written to a seeded row, or has computed

@@ -16,7 +16,7 @@ use crate::{
             references::{Reference, References},
             stack_trace,
         },
-        model::ids::Role,
+        model::{exchange::Exchange, ids::Role, tokens},
     },
     engine::redis_command::KeyId,
 };
@@ -35,6 +35,8 @@ pub(super) enum Difference {
     Failure(Role),
     /// An operation failed in both, but with another status or exit code.
     Refusal,
+    /// An operation was refused with a GraphQL or JSON-RPC error that no serial run has.
+    RpcError,
     /// The operation ended with an unhandled error.
     Error(Role),
     Deadlock,
@@ -61,6 +63,7 @@ pub(super) enum Difference {
 pub(super) fn list(run: &Run, reference: &Reference, baseline: &Baseline<'_>) -> Vec<Difference> {
     let mut differences = in_records(&run.outcome, reference);
     differences.extend(in_endings(run, reference, &baseline.references));
+    differences.extend(has_new_rpc_error(run, baseline).then_some(Difference::RpcError));
     differences.extend(in_keys(&run.outcome, reference, &baseline.references));
     differences.extend(in_messages(&run.outcome, reference));
     differences.extend(run.outcome.violation.is_some().then_some(Difference::Invariant));
@@ -112,6 +115,22 @@ fn in_endings(run: &Run, reference: &Reference, references: &References) -> Vec<
     differences.extend(has_deadlock.then_some(Difference::Deadlock));
     differences.extend(run.opposite_inserts().map(|_| Difference::InsertOrder));
     differences
+}
+
+/// Some servers report an exception just as a deliberate error, so only the message tells them apart.
+fn has_new_rpc_error(run: &Run, baseline: &Baseline<'_>) -> bool {
+    let messages = |run: &Run, role: Role| {
+        let errors = run.exchanges_of(role).flat_map(Exchange::rpc_errors);
+        Vec::from_iter(
+            errors.map(|it| tokens::skeleton(it["message"].as_str().unwrap_or_default())),
+        )
+    };
+    let Outcome { refusals, errors, .. } = &run.outcome;
+    refusals.keys().filter(|role| !errors.contains_key(role)).any(|role| {
+        let is_known =
+            |own: &String| baseline.serial.iter().any(|it| messages(it, *role).contains(own));
+        !messages(run, *role).iter().all(is_known)
+    })
 }
 
 fn in_keys<'a>(

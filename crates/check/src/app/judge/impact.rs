@@ -24,7 +24,7 @@ pub(crate) enum Tier {
     Data,
     /// An unhandled error or a deadlock, and the data is right.
     Error,
-    /// Only a response differs, and the data is right.
+    /// Only a response differs.
     Answer,
 }
 

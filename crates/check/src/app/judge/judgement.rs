@@ -155,6 +155,7 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         | Difference::Success(_)
         | Difference::Failure(_)
         | Difference::Refusal
+        | Difference::RpcError
         | Difference::RequestOrder => Consequence::Harm(data_verdict(comparison), None),
         Difference::Invariant => Consequence::Harm(Verdict::Invariant, None),
         Difference::Deadlock => Consequence::Harm(Verdict::Deadlock, None),

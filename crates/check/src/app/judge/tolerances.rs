@@ -41,6 +41,7 @@ pub(crate) enum Excuse {
     LateJob,
     SessionWrite,
     SharedWork,
+    RpcError,
 }
 
 impl Excuse {
@@ -148,6 +149,11 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
         excuse: Some(Excuse::WholeRequests),
         reason: "an operation was refused between two of its requests, and left what the first did",
         admits: |_, difference| matches!(difference, Difference::RequestOrder),
+    },
+    Tolerance {
+        excuse: Some(Excuse::RpcError),
+        reason: "an operation gave a GraphQL or RPC error that no serial run has, which may be a crash",
+        admits: |_, difference| matches!(difference, Difference::RpcError),
     },
     Tolerance {
         excuse: Some(Excuse::Abort),

@@ -180,6 +180,12 @@ pub(super) struct Tally<Id> {
 #[derive(Debug, Serialize)]
 pub(super) struct FindingContent {
     pub id: Verdict,
+    /// The verdict, as the text names it.
+    #[serde(skip)]
+    pub label: String,
+    /// How to tell whether it matters.
+    #[serde(skip)]
+    pub relevance: Option<&'static str>,
     pub severity: Severity,
     pub tier: Tier,
     /// The names of the operations, if they come from a file.
@@ -217,6 +223,9 @@ pub(super) struct FindingContent {
     /// `None` unless moving the pause has shown the cause.
     pub measurement: Option<Measurement>,
     pub fix: Option<Fix>,
+    /// The kind of its advice.
+    #[serde(skip)]
+    pub advice: Option<&'static str>,
     /// The value of `--ignore` that hides the differences.
     pub ignore: Option<String>,
     pub replay: Option<String>,
@@ -297,11 +306,6 @@ impl FindingContent {
             .iter()
             .filter(|line| line.is_culprit)
             .min_by_key(|line| line.source.is_empty())
-    }
-
-    /// When it matters that both succeeded, although the data is right.
-    pub(super) fn relevance(&self) -> Option<&'static str> {
-        (self.tier == Tier::Answer && self.id == Verdict::Race).then_some("That is harmless if the reply only reports a change, as for a double delete, but harmful if the success itself grants something, as with a one-time code.")
     }
 
     /// The first line in the user's own files.

@@ -67,6 +67,13 @@ impl AppReport {
         junit_and_annotations::of(&self.content)
     }
 
+    /// The kind of the first finding's advice, for Locklab's own tests.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn advice_kind(&self) -> Option<&'static str> {
+        self.content.findings.first()?.advice
+    }
+
     /// The report as a self-contained page.
     #[must_use]
     pub fn html(&self) -> String {

@@ -7,8 +7,7 @@ use locklab_report::counted;
 use crate::{
     app::{
         diagnosis::{
-            anomalies::Anomaly,
-            explanation::{Candidate, Explanation, FixResult, Trial},
+            explanation::{Candidate, FixResult, Trial},
             source_files::SourceLine,
         },
         judge::{
@@ -58,7 +57,6 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
     let is_needed =
         |it: &&String| it.rsplit_once('.').is_none_or(|(table, _)| !subjects.contains(table));
     let ignore = subjects.iter().filter(is_needed).cloned().collect::<Vec<_>>().join(",");
-    let is_exclusive = !operations.has_one_operation() && harm.serial_successes.len() < 2;
     let conflict = if harm.verdict == Verdict::Order { Vec::new() } else { transcript.conflict() };
     let line = |step: StepIndex| conflict.iter().rposition(|line| line.step == Some(step));
     let dependency = |edge: &Dependency| {
@@ -70,6 +68,8 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
     });
     FindingContent {
         id: harm.verdict,
+        label: finding_title::label(finding),
+        relevance: finding_title::relevance(finding),
         measurement,
         severity: finding.severity,
         tier: Tier::of(harm),
@@ -94,7 +94,8 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         schedule: transcript.schedule(),
         anomaly: diagnosis.anomaly,
         cause: explanation.map(|it| it.cause.clone()),
-        fix: explanation.map(|explanation| fix(finding, explanation, operations)),
+        fix: fix(finding, operations),
+        advice: diagnosis.advice().map(Into::into),
         ignore: Some(ignore).filter(|it| !it.is_empty() && can_ignore),
         replay: operations.replay(&run.plan, run.fault).map(|it| it.to_string()),
         only: operations
@@ -104,7 +105,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
             .map(|_| Vec::from_iter(operations.routes()).join(",")),
         schedule_number: finding.schedule_number,
         source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
-        guide: guide(harm.verdict, diagnosis.anomaly, is_exclusive),
+        guide: diagnosis.advice().and_then(advice_text::guide),
         is_fix_pending: finding.follow_up.is_fix_pending,
     }
 }
@@ -152,13 +153,14 @@ pub(super) fn is_notable(finding: &Finding) -> bool {
     finding.severity != Severity::Note || finding.harm.differences.iter().any(has_status)
 }
 
-fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<'_>) -> Fix {
-    let advice = advice_text::of(&explanation.advice, operations.project.db.dialect());
+fn fix(finding: &Finding, operations: &OperationPair<'_>) -> Option<Fix> {
+    let dialect = operations.project.db.dialect();
+    let advice = finding.diagnosis.advice().map(|advice| advice_text::of(advice, dialect));
     let FixResult::Tried(candidate, trial) = &finding.follow_up.fix else {
         let is_abandoned = finding.follow_up.fix == FixResult::Abandoned;
         let note =
             if is_abandoned { " The check ended before Locklab had tried a fix." } else { "" };
-        return Fix { status: FixStatus::Likely, tried: None, text: format!("{advice}{note}") };
+        return Some(Fix { status: FixStatus::Likely, tried: None, text: advice? + note });
     };
     let (tried, change) = match candidate {
         Candidate::ForUpdate(label) => {
@@ -233,23 +235,16 @@ fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<
             };
             let rest = if *left == 0 { "the others".to_owned() } else { format!("{left} more") };
             let passed = count(schedules);
-            // The advice would repeat this candidate, or an earlier one that its trial has refuted.
-            let is_open = explanation.candidates == [Candidate::Serializable];
-            let fix = if is_open {
-                format!("{advice} With `SERIALIZABLE`")
-            } else {
-                format!("{change}. With it")
-            };
             (
                 FixStatus::Likely,
                 format!(
-                    "{fix}, {passed} passed, including this one, and {rest} did not run.{loser}"
+                    "{change}. With it, {passed} passed, including this one, and {rest} did not run.{loser}"
                 ),
             )
         }
         Trial::Partial(verdict) => (
             FixStatus::Likely,
-            format!("{advice} With only {change}, a schedule has the verdict `{verdict}`."),
+            format!("{} With only {change}, a schedule has the verdict `{verdict}`.", advice?),
         ),
         Trial::StillFails => {
             (FixStatus::Refuted, format!("Locklab tried {change}, and the same harm remains."))
@@ -265,7 +260,7 @@ fn fix(finding: &Finding, explanation: &Explanation, operations: &OperationPair<
     if matches!(candidate, Candidate::UniqueIndex { .. }) && trial.errors_of_pass().is_some() {
         text += " Add it only if no other feature allows two such rows.";
     }
-    Fix { status, tried: Some(tried), text }
+    Some(Fix { status, tried: Some(tried), text })
 }
 
 /// The errors that a fix causes, and what the code must do about them.
@@ -273,24 +268,4 @@ fn duty(errors: &BTreeSet<Conflict>, candidate: &Candidate) -> String {
     let errors = errors.iter().map(ToString::to_string).collect::<Vec<_>>().join(" or ");
     let verb = if matches!(candidate, Candidate::UniqueIndex { .. }) { "handle" } else { "retry" };
     format!("{errors}, which your code must {verb}")
-}
-
-/// The page of the manual that shows the fix as code. `is_exclusive` is whether two different
-/// operations refuse each other without concurrency.
-fn guide(verdict: Verdict, anomaly: Option<Anomaly>, is_exclusive: bool) -> Option<&'static str> {
-    Some(match (verdict, anomaly) {
-        (Verdict::Deadlock | Verdict::InsertOrder, _) => "docs/symptoms.md#deadlock-detected",
-        (_, Some(Anomaly::MissingRetry)) => "docs/transactions.md#isolation-levels",
-        (Verdict::Retry | Verdict::LostEvent, _) => "docs/symptoms.md#a-webhook-arrives-twice",
-        (_, Some(Anomaly::JobBeforeCommit)) => "docs/symptoms.md#a-job-cannot-find-its-row",
-        (Verdict::Error | Verdict::Constraint, Some(Anomaly::MissingRow)) => {
-            "docs/symptoms.md#a-500-from-a-unique-constraint"
-        }
-        (_, Some(Anomaly::LostUpdate | Anomaly::CheckThenAct)) if is_exclusive => {
-            "docs/symptoms.md#two-status-changes-at-once"
-        }
-        (_, Some(Anomaly::LostUpdate | Anomaly::CheckThenAct)) => "docs/transactions.md",
-        (_, Some(Anomaly::MissingRow | Anomaly::WriteSkew)) => "docs/bookings.md",
-        _ => return None,
-    })
 }

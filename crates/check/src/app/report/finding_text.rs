@@ -99,7 +99,7 @@ impl FindingText<'_> {
             *last += &format!(" ({more} more)");
         }
         remarks.extend(finding.other_order.clone());
-        remarks.extend(finding.relevance().map(str::to_owned));
+        remarks.extend(finding.relevance.map(str::to_owned));
         remarks.extend(finding.other_pairs(self.names, pairs_max));
         remarks.extend(
             finding.other_harms.iter().take(harms_max).map(|title| format!("Also: {title}")),

@@ -18,7 +18,7 @@ use crate::{
         model::{
             ids::Role,
             plan::FaultKind,
-            statement::sql_facts::Kind,
+            statement::sql_facts::{Kind, Verb},
             verdict::{Severity, Verdict},
         },
         project::operation_pair::OperationPair,
@@ -200,14 +200,13 @@ pub(super) fn title(
     operations: &OperationPair<'_>,
     differences: &[DifferenceContent],
 ) -> String {
-    let Finding { harm, severity, .. } = finding;
     let first = differences.first().map(|it| it.text.clone());
     // The title of a pair begins with both routes, and the headings have their letters.
     let has_routes = operations.project.recording.is_some() && !operations.has_one_operation();
     let name = |role: Role| {
         if has_routes { role.letter().to_owned() } else { operations.title(role.slot()) }
     };
-    let (label, text) = describe_harm(finding, operations, first, &name);
+    let (failure, text) = describe_harm(finding, operations, first, &name);
     let pair = operations.names().filter(|_| {
         operations.is_retry
             || !operations.has_one_operation()
@@ -216,10 +215,10 @@ pub(super) fn title(
     let pair = pair
         .map(|[a, b]| if a == b { format!(" in {a}") } else { format!(" between {a} and {b}") })
         .unwrap_or_default();
-    match severity {
-        Severity::Failure | Severity::Accepted => format!("{label}{pair}: {text}."),
-        Severity::Warning => format!("Warning ({}){pair}: {text}.", harm.verdict),
-        Severity::Note => format!("Note ({}){pair}: {text}.", harm.verdict),
+    match finding.severity {
+        Severity::Failure | Severity::Accepted => format!("{failure}{pair}: {text}."),
+        Severity::Warning => format!("Warning ({}){pair}: {text}.", label(finding)),
+        Severity::Note => format!("Note ({}){pair}: {text}.", label(finding)),
     }
 }
 
@@ -252,16 +251,38 @@ pub(super) fn summary(finding: &Finding, operations: &OperationPair<'_>) -> Stri
     }
 }
 
-/// What can be said of the data of a run without a difference.
-fn data_claim(run: &Run, operations: &OperationPair<'_>) -> &'static str {
+/// The verdict `cache` also covers keys that nothing shows to be one.
+fn is_unknown_key(finding: &Finding) -> bool {
+    finding.harm.verdict == Verdict::Cache && !finding.diagnosis.is_in_cache
+}
+
+pub(super) fn label(finding: &Finding) -> String {
+    if is_unknown_key(finding) { "Redis key".to_owned() } else { finding.harm.verdict.to_string() }
+}
+
+pub(super) fn relevance(finding @ Finding { harm, run, .. }: &Finding) -> Option<&'static str> {
+    if is_unknown_key(finding) && finding.severity == Severity::Warning {
+        return Some("If this key holds data, that is a race. --strict makes it fail the check.");
+    }
+    (harm.verdict == Verdict::Race && harm.differences.is_empty() && only_deletes(run)).then_some(
+        "That is harmless for a double delete, but harmful if the success grants something, as with a one-time code.",
+    )
+}
+
+fn only_deletes(run: &Run) -> bool {
+    let mut writes = run.steps.iter().filter(|step| !step.is_poll && step.has_effect());
+    writes.all(|step| step.statement.facts.verb == Verb::Delete)
+}
+
+/// What can be said of the data if both succeeded, and nothing differs. A unit that is sold twice
+/// leaves the same stock as one sale.
+fn data_claim(run: &Run, operations: &OperationPair<'_>) -> String {
     let project = operations.project;
     let writes_keys =
         run.steps.iter().any(|step| step.statement.kind == Kind::Redis && step.has_effect());
-    match (project.db.is_sql() && writes_keys, project.ignore.is_empty()) {
-        (true, _) => "compared rows are right",
-        (false, false) => "compared data is right",
-        (false, true) => "data is right",
-    }
+    let is_partial = project.db.is_sql() && writes_keys || !project.ignore.is_empty();
+    let data = if is_partial { "compared data" } else { "data" };
+    format!("{data} {}", if only_deletes(run) { "is right" } else { "shows only one success" })
 }
 
 /// The name of the verdict, and what happened. `first` is the gravest difference.
@@ -369,6 +390,7 @@ fn describe_harm(
         ),
         Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
         Verdict::Reply => ("Reply", first.unwrap_or_default()),
+        Verdict::Cache if is_unknown_key(finding) => ("Redis key", first.unwrap_or_default()),
         Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),
     }
 }

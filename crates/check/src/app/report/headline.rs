@@ -234,24 +234,19 @@ Some(format!("`{write}` wrote rows that Locklab does not compare. Keep them in a
     let (accepted, mut findings): (Vec<&Finding>, Vec<&Finding>) =
         pair.findings.iter().partition(|finding| finding.severity == Severity::Accepted);
     findings.sort_by_key(|finding| (finding.severity, finding.harm.verdict));
-    let verdicts = |is_listed: fn(&Finding) -> bool| {
-        let mut verdicts: Vec<Verdict> = findings
-            .iter()
-            .filter(|finding| is_listed(finding))
-            .map(|finding| finding.harm.verdict)
-            .collect();
-        verdicts.extend(pair.has_closed_procedure.then_some(Verdict::Procedure));
-        verdicts.dedup();
-        verdicts
-    };
-    let mut notable: Vec<String> =
-        verdicts(finding_content::is_notable).iter().map(Verdict::to_string).collect();
+    let procedure = pair.has_closed_procedure.then_some(Verdict::Procedure);
+    let mut verdicts = Vec::from_iter(findings.iter().map(|it| it.harm.verdict).chain(procedure));
+    verdicts.dedup();
+    findings.retain(|finding| finding_content::is_notable(finding));
+    let mut notable = Vec::from_iter(findings.into_iter().map(finding_title::label));
+    notable.extend(procedure.as_ref().map(Verdict::to_string));
+    notable.dedup();
     notable.extend((!accepted.is_empty()).then(|| format!("{} accepted", accepted.len())));
     PairContent {
         operations: pair.baseline.operations.names(),
         is_retry: pair.baseline.operations.is_retry,
         result,
-        verdicts: verdicts(|_| true),
+        verdicts,
         notable,
         reason,
         single_pauses: counts(0),
@@ -347,7 +342,7 @@ fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Cav
     let mut warnings: Vec<String> = findings
         .iter()
         .filter(|it| it.severity == Severity::Warning)
-        .map(|it| it.id.to_string())
+        .map(|it| it.label.clone())
         .collect();
     warnings.dedup();
     let warning =

@@ -94,13 +94,13 @@ fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Marku
     };
     html! {
         section.panel.answer-card.finding id={ "finding-" (number) } {
-            p.kicker { span { (number) ". " code { (finding.id) } " · Tier: " (finding.tier) } span class=(class) { (label) } }
+            p.kicker { span { (number) ". " code { (finding.label) } " · Tier: " (finding.tier) } span class=(class) { (label) } }
             h2 { (finding.title) }
             @if finding.differences.len() > 1 {
                 ul.differences { @for it in &finding.differences[1..] { li { (it.text) "." } } }
             }
             @if let Some(order) = &finding.other_order { p { (order) } }
-            @if let Some(relevance) = finding.relevance() { p { (relevance) } }
+            @if let Some(relevance) = finding.relevance { p { (relevance) } }
             @if let Some(pairs) = finding.other_pairs(names, usize::MAX) { p { (pairs) } }
             @if !finding.other_harms.is_empty() {
                 details { summary { "Other harms with this cause" } @for title in &finding.other_harms { p { (title) } } }

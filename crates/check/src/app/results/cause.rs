@@ -1,6 +1,6 @@
 //! Whether two findings have one cause, so that a report shows them as one.
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, mem};
 
 use crate::app::{
     diagnosis::source_files::SourceLine,
@@ -12,7 +12,8 @@ use crate::app::{
 type Site<'a> = (Label, &'a [SourceLine]);
 
 pub(super) fn is_shared(one: &Finding, other: &Finding) -> bool {
-    if one.harm.verdict != other.harm.verdict {
+    let kind = |it: &Finding| (it.harm.verdict, it.diagnosis.advice().map(mem::discriminant));
+    if kind(one) != kind(other) {
         return false;
     }
     let is_one_pair = one.fingerprint.operations == other.fingerprint.operations;

@@ -118,7 +118,6 @@ pub(crate) struct SqlFacts {
     pub verb: Verb,
     /// Whether it has a `SELECT`, perhaps as a subquery.
     pub has_select: bool,
-    pub has_not_exists: bool,
     pub aggregates: BTreeSet<Aggregate>,
     pub lock: Option<Lock>,
     pub is_shared_lock: bool,
@@ -179,7 +178,6 @@ impl SqlFacts {
         Self {
             verb,
             has_select,
-            has_not_exists: has("not exists"),
             aggregates: words()
                 .filter(|word| word.is_call)
                 .filter_map(|word| word.name.parse().ok())

@@ -1,0 +1,103 @@
+//! Detects the anomalies that begin with a stale read of a Redis key.
+
+use crate::app::{
+    diagnosis::{
+        explanation::{Advice, Explanation},
+        failed_run::FailedRun,
+        stale_read::StaleRead,
+    },
+    judge::{data_keys, graph::DependencyKind, timeline::Timeline},
+    model::{
+        statement::{parsed::PLAIN_SETS, reply::Reply, sql_facts::Kind},
+        step::StepIndex,
+        verdict::Verdict,
+    },
+};
+
+/// `WATCH` needs a key to watch, and a later write to abort.
+fn watch(timeline: &Timeline<'_>, read: StepIndex) -> Option<Advice> {
+    let mut later = timeline.after(read).map(|step| &timeline[step].statement);
+    let writes_key = later.any(|it| it.kind == Kind::Redis && it.may_change());
+    let has_other_work = timeline.after(read).any(|step| timeline.is_lasting_work(step));
+    let advice = if has_other_work { Advice::WatchBeforeWork } else { Advice::Watch };
+    (writes_key && !timeline[read].statement.lists_keys()).then_some(advice)
+}
+
+fn explain(timeline: &Timeline<'_>, steps: [StepIndex; 3], ending: &str) -> Explanation {
+    let [read, missed, write] = steps;
+    let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
+    let cause = format!("{victim} had read the key before {rival} changed it, and {ending}.");
+    Explanation::new(cause, watch(timeline, read)).at(&[read, write])
+}
+
+/// Only a reply tells of it, so there is nothing to fix.
+///
+/// ```text
+/// A: GET price -> nil,                                 SELECT, SET price, {"cached": false}
+/// B:                   GET price -> nil, …, SET price
+/// ```
+pub(super) fn double_miss(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { run, timeline, read, write, victim, rival, .. } = stale;
+    let is_filled_twice = |key: &Vec<u8>| {
+        [victim, rival].iter().all(|slot| data_keys::fills(timeline.run, slot.role(), key))
+            && run.is_cache(key)
+    };
+    let cause = "Both missed the cache and filled it, which is harmless if the replies only differ in reporting a hit.";
+    (run.harm.verdict == Verdict::Reply
+        && timeline[read].statement.keys.iter().any(is_filled_twice))
+    .then(|| Explanation::new(cause, None).at(&[read, write]))
+}
+
+/// ```text
+/// A: GET stock -> 1,                             SET stock 0
+/// B:                 GET stock -> 1, SET stock 0
+/// ```
+pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { run, timeline, read, missed, write, back, rival, .. } = stale;
+    let [reader, writer] = [read, back.to].map(|step| &timeline[step]);
+    let returns_value = |name: &str| name.contains("GET") || name.ends_with("SCORE");
+    let mut writes =
+        writer.statement.commands.iter().filter(|it| reader.statement.keys.contains(&it.1));
+    // `HSET` and `ZADD` return the number of new members, which replace nothing.
+    let adds_member =
+        matches!(&writer.reply, Reply::Value(it) if matches!(it.parse(), Ok(1_u64..)));
+    let overwrites = back.kind == DependencyKind::WriteWrite
+        && reader.statement.commands.iter().any(|(name, _)| returns_value(name))
+        && !writes.clone().any(|(name, _)| name.contains("INCR"))
+        && writes.any(|(name, _)| PLAIN_SETS.contains(&name.as_str()))
+        && !adds_member;
+    // If both set a flag that was missing, the harm is in what they do besides.
+    let is_miss = matches!(&reader.reply, Reply::Value(it) if it.is_empty() || it == "nil");
+    let ending = format!("then overwrote {rival}'s write");
+    (overwrites && (!is_miss || run.is_harmful(back.to)))
+        .then(|| explain(timeline, [read, missed, write], &ending))
+}
+
+/// ```text
+/// A: GET stock -> 1,                            DECR stock
+/// B:                 GET stock -> 1, DECR stock
+/// ```
+pub(super) fn check_then_act(stale: StaleRead<'_>) -> Option<Explanation> {
+    let StaleRead { timeline, read, missed, write, .. } = stale;
+    (timeline[read].statement.kind == Kind::Redis)
+        .then(|| explain(timeline, [read, missed, write], "acted on the old value"))
+}
+
+/// The later write changes nothing, so it closes no cycle.
+///
+/// ```text
+/// A: SISMEMBER -> 0,                            SADD -> 0
+/// B:                 SISMEMBER -> 0, SADD -> 1
+/// ```
+pub(super) fn repeated_write(run: FailedRun<'_>) -> Option<Explanation> {
+    let timeline = run.timeline;
+    let read = run.opener.filter(|step| timeline[*step].statement.kind == Kind::Redis)?;
+    let edges = run.graph.edges.iter();
+    let mut misses = edges.filter(|it| (it.kind, it.from) == (DependencyKind::ReadWrite, read));
+    misses.find_map(|edge| {
+        let label = timeline[edge.to].statement.label();
+        let write = timeline.after(read).find(|step| timeline[*step].statement.label() == label)?;
+        let explanation = explain(timeline, [read, edge.to, write], "then sent the same write");
+        Some(Explanation { hides_cycle: true, ..explanation.beside([edge.to]) })
+    })
+}
