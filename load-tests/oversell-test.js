@@ -69,7 +69,7 @@ export default guarded(function buy({ product, load, startAt }) {
   const count = purchasesNow(load);
   const isFirst = exec.vu.iterationInScenario === 0;
   if (count > 0) {
-    if (isFirst) awaitRivals(load, startAt, STOCK ?? 1);
+    if (isFirst) awaitRivals(load, startAt);
     purchaseConcurrently(ORDER, product, count).forEach((receipt) => countPurchase(ORDER, receipt));
   }
   // A ramp may end before it starts its last VU, and must not pass with a single one.
@@ -87,7 +87,7 @@ export function handleSummary(data) {
   const crossed = thresholdsOf(data.metrics).filter(({ ok }) => !ok);
   const missedRace = crossed.every(({ metric, threshold }) => metric === 'lost_updates' && threshold === RACED);
   const isAlone = load.isRamp && factsOf(data.metrics).purchases > 0 && crossed.some(({ metric }) => metric === 'vus_done');
-  const rampNotes = load.isRamp ? ['The sale opened when the clients outnumbered the stock, or else at the peak of the ramp.'] : [];
+  const rampNotes = load.isRamp ? ['The sale opened when the second client arrived.'] : [];
   const retryNote = RETRY === 'none' ? 'With RETRY=jitter, buyers retry instead of giving up.'
     : 'To let buyers retry for longer, raise WAIT.';
   return summaryOfOne(data, {

@@ -53,6 +53,8 @@ export function loadText({ isRamp, vus, iterations, durationS }) {
   const clients = counted(vus, 'client', 'concurrent clients');
   if (isRamp) return `a ramp of up to ${clients} over ${durationS} s`;
   if (!iterations) return durationS ? `${clients} for ${durationS} s` : clients;
+  // Since k6 2.1, this is also what --vus alone means.
+  if (iterations === vus && !durationS) return clients;
   const purchases = `${counted(iterations, 'purchase')} by ${clients}`;
   return durationS ? `up to ${purchases} within ${durationS} s` : purchases;
 }
@@ -69,7 +71,7 @@ export function flagProblem() {
     `K6_* variables. ${variablesHint()}`;
 }
 
-/** A line about a --vus that has no effect, of which k6 says nothing. */
+/** A line about a --vus that has no effect, of which k6 before 2.1 says nothing. */
 export function ignoredFlagNotes() {
   if (flagVus() === undefined || flagLoad() || script.followsVus) return [];
   const unless = script.followsScenario ? ' without --duration or --iterations' : '';

@@ -1,7 +1,7 @@
 // The clients of a race: how many there are, which VU sends their requests, and when they start.
 //
-// A VU is usually one client. But k6 keeps the script's VUs if --vus is its only flag, and starts
-// a single VU if the other flags lack --vus. A VU then keeps a connection for each of its clients.
+// A VU is usually one client. But k6 starts a single VU if its flags lack --vus, and before 2.1, it keeps
+// the script's VUs if --vus is its only flag. A VU then keeps a connection for each of its clients.
 
 import { sleep } from 'k6';
 import exec from 'k6/execution';
@@ -48,12 +48,12 @@ export function purchasesNow({ vus, senders, iterations }) {
   return done % vus === 0 ? Math.min(vus, iterations - done) : 0;
 }
 
-/** Waits for the start. On a ramp, the first clients wait for rivals: alone, they would buy all the stock. */
-export function awaitRivals(load, startAt, stock) {
+/** Waits for the start. On a ramp, the first client waits for a second: alone, it would buy all the stock. */
+export function awaitRivals(load, startAt) {
   if (!load.isRamp) {
     waitFor(startAt, purchasesNow(load));
     return;
   }
   const peakAt = exec.scenario.startTime + 1000 * load.peakS;
-  while (exec.instance.vusActive <= stock && Date.now() < peakAt) sleep(0.005);
+  while (exec.instance.vusActive < 2 && Date.now() < peakAt) sleep(0.005);
 }

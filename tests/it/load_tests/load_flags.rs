@@ -1,11 +1,38 @@
 //! k6's own flags for the load, and their variables.
 
+use std::process::Command;
+
 use crate::support::{
+    binary::text,
     cpu_budget::{Share, reserve},
-    k6::{ABORTED, k6},
+    k6::{ABORTED, Running, k6},
     locklab_server::Server,
+    polling::until,
     repository,
 };
+
+/// Since k6 2.1, `--vus N` alone replaces a script's scenarios with N iterations.
+fn vus_alone_is_a_scenario() -> bool {
+    let version = text(&Command::new("k6").arg("version").output().unwrap().stdout);
+    let numbers = version.trim_start_matches("k6 v").split('.').take(2);
+    numbers.map(|it| it.parse::<u32>().expect(&version)).ge([2, 1])
+}
+
+/// A client that waited for the peak would not buy for an hour.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_ramp_sells_a_large_stock_before_its_peak() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let flags = ["--stage=1s:2", "--stage=1h:3", "STOCK=20", "TTL=60s"];
+    let sold_out = until("the stock is gone", async || {
+        let metrics = server.get("/metrics").await.text;
+        let mut purchases = metrics.lines().filter(|it| it.starts_with("locklab_purchases_total"));
+        purchases.any(|it| it.contains("outcome=\"sold\"") && it.ends_with(" 20"))
+    });
+    Running::start(&server.url, "oversell-test.js", &flags).reaches(sold_out).await;
+}
 
 #[tokio::test]
 #[ignore = "slow"]
@@ -47,8 +74,13 @@ async fn flags_turn_an_arrival_rate_into_a_closed_loop() {
     let run = run.assert_output("this run does not use them: RATE.");
     assert!(run.report["purchases"] == 9 && !run.text.contains("offered"), "{}", run.text);
 
-    let run = load(&["--vus=2", "DURATION=1s"]).await.assert_output("5 purchases/s for 1 s");
-    run.assert_output("\nThis script ignores --vus and K6_VUS without --duration");
+    let run = load(&["--vus=2", "DURATION=1s"]).await;
+    if vus_alone_is_a_scenario() {
+        assert_eq!(run.assert_output("With --vus, also set --duration").report["purchases"], 2);
+    } else {
+        let run = run.assert_output("5 purchases/s for 1 s");
+        run.assert_output("\nThis script ignores --vus and K6_VUS without --duration");
+    }
 }
 
 #[tokio::test]
@@ -64,5 +96,11 @@ async fn every_other_script_says_that_it_has_its_own_scenarios() {
             let run = k6(&server.url, script, &flags).await.assert_exit_code(ABORTED);
             run.assert_output("this script has its own scenarios");
         }
+    }
+    let run = k6(&server.url, "setup.js", &["--vus=2", "PRODUCT=p"]).await;
+    if vus_alone_is_a_scenario() {
+        run.assert_exit_code(ABORTED).assert_output("this script has its own scenarios");
+    } else {
+        run.assert_exit_code(0).assert_output("This script ignores --vus");
     }
 }
