@@ -1,7 +1,7 @@
 .PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
   install-current install-check install-examples install-bench run run-all dashboards dashboards-down servers binary build test-build test test-slow test-current test-all \
   test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases test-client-cases test-kind-cases test-other-cases test-files case record-case \
-  test-current-cases test-nemesis test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check nemesis \
+  test-current-cases test-nemesis test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check test-image nemesis \
   packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
 # Only one apt-get at a time.
 .NOTPARALLEL:
@@ -290,6 +290,15 @@ kubernetes-rules: ## generate PrometheusRule manifests from prometheus/rules. LO
 
 compose-check: install-compose test-build ## start every profile of docker-compose.yml, with local programs in place of the images
 	.venv/bin/python tests/compose/check.py target/debug/locklab
+
+test-image: install-build ## build the Dockerfile on stand-ins for its base images, and buy from its container
+	@scripts/need dockerd docker.io
+	@scripts/need debootstrap debootstrap
+	@scripts/need dpkg-scanpackages dpkg-dev
+	@scripts/need ip iproute2
+	@scripts/need ps procps
+	@scripts/need python3 python3
+	python3 tests/compose/image.py
 
 nemesis: install-servers build ## run the chaos test. FOR sets the duration, and SEED the order of faults
 	@# Without a rate limit, clients starve the checker of CPU, and few faults are injected.

@@ -70,7 +70,7 @@ jobs:
       matrix:
         stage:
           [test-check, test-client-cases, test-kind-cases, test-other-cases, test-files, test-current-cases,
-           test-packages, test-sql-parser, fuzz, bench-real-bugs, bare-machine]
+           test-packages, test-image, test-sql-parser, fuzz, bench-real-bugs, bare-machine]
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     container: *debian

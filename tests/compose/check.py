@@ -21,7 +21,7 @@ import urllib.request
 
 import yaml
 
-from daemon import PRIVATE, PROGRAMS, SOCKET, Failed, NoDaemon, make_images, run, start, until
+from daemon import PRIVATE, PROGRAMS, SOCKET, Failed, NoDaemon, isolated, make_images, run, start, until
 from dashboards import check_dashboards
 
 ROOT = pathlib.Path(__file__).parents[2]
@@ -219,21 +219,13 @@ def skip(why):
 
 
 def main(locklab):
-    """Runs the check in namespaces of its own, and takes away what is left outside of them."""
+    """Runs the check in namespaces of its own."""
     missing = [program for program in ("dockerd", "docker-compose") if not shutil.which(program)]
     if missing:
         return skip(f"{' and '.join(missing)} missing (Debian: apt-get install docker.io docker-compose)")
     if os.geteuid() != 0:
         return skip("that takes root")
-    cgroup = f"locklab-compose-{os.getpid()}"
-    # Whatever ends this process ends all of them.
-    command = ["setpriv", "--pdeathsig", "KILL", "unshare", "--mount", "--net", "--ipc", "--pid", "--fork"]
-    command += ["--kill-child", "--mount-proc", sys.executable, __file__, locklab, cgroup]
-    try:
-        return subprocess.run(command, check=False).returncode
-    finally:
-        for group in sorted(pathlib.Path("/sys/fs/cgroup").glob(f"**/{cgroup}/**/"), reverse=True):
-            group.rmdir()
+    return isolated(__file__, locklab)
 
 
 def inside(locklab, cgroup):

@@ -1,8 +1,10 @@
 """A Docker daemon of its own, and one image that stands in for every other."""
 
 import io
+import os
 import pathlib
 import subprocess
+import sys
 import tarfile
 import time
 
@@ -52,13 +54,26 @@ def until(what, condition, seconds=120):
         time.sleep(0.1)
 
 
-def start(cgroup):
+def isolated(script, argument):
+    """Runs a script in its own namespaces, and then removes the control group that it was given."""
+    cgroup = f"locklab-compose-{os.getpid()}"
+    # Whatever ends this process ends all of them.
+    command = ["setpriv", "--pdeathsig", "KILL", "unshare", "--mount", "--net", "--ipc", "--pid", "--fork"]
+    command += ["--kill-child", "--mount-proc", sys.executable, script, argument, cgroup]
+    try:
+        return subprocess.run(command, check=False).returncode
+    finally:
+        for group in sorted(pathlib.Path("/sys/fs/cgroup").glob(f"**/{cgroup}/**/"), reverse=True):
+            group.rmdir()
+
+
+def start(cgroup, storage="vfs"):
     """Starts the daemon, whose containers are all below that control group."""
     run("ip", "link", "set", "lo", "up")
     for folder in (PRIVATE, "/etc/docker"):
         run("mount", "-t", "tmpfs", "compose", folder)
     log = PRIVATE / "log"
-    command = ["dockerd", "--host", SOCKET, "--storage-driver", "vfs", "--cgroup-parent", cgroup]
+    command = ["dockerd", "--host", SOCKET, "--storage-driver", storage, "--cgroup-parent", cgroup]
     command += ["--data-root", PRIVATE / "data", "--exec-root", PRIVATE / "exec"]
     with log.open("w") as said:
         daemon = subprocess.Popen([*command, "--pidfile", PRIVATE / "pid"], stdout=said, stderr=said)
