@@ -10,3 +10,4 @@ pub(crate) mod redis_link;
 pub(crate) mod resp;
 pub(crate) mod scheduler;
 pub(crate) mod text;
+pub(crate) mod timestamps;

@@ -44,7 +44,6 @@ mod scheduled_workers;
 mod search;
 mod search_results;
 mod timed_run;
-mod timestamps;
 mod trial;
 mod trial_run;
 mod worker;

@@ -1,10 +1,7 @@
 //! Recognizes key names that change with the clock, such as `lock:179853101` or `lock:2031-01-02`.
 //! Such a lock gives no mutual exclusion when its name changes.
 
-use crate::{
-    engine::{calendar::unix_time, redis_command::KeyId},
-    lock::timestamps,
-};
+use crate::engine::{calendar::unix_time, redis_command::KeyId, timestamps};
 
 const DAY: u64 = 86_400;
 

@@ -16,12 +16,10 @@ use std::{
 use redis::{AsyncConnectionConfig, Script, aio::MultiplexedConnection};
 use tokio::time::{Duration, Instant};
 
-use crate::{
-    engine::{
-        inconclusive::{Fallible, inconclusive},
-        redis_command::KeyId,
-    },
-    lock::timestamps,
+use crate::engine::{
+    inconclusive::{Fallible, inconclusive},
+    redis_command::KeyId,
+    timestamps,
 };
 use locklab_embedded::Embedded;
 

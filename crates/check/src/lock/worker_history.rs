@@ -4,11 +4,8 @@
 use tokio::{sync::watch, time::Instant};
 
 use crate::{
-    engine::redis_command::KeyId,
-    lock::{
-        keyspace_observer::{Changes, Effect, Entry},
-        timestamps,
-    },
+    engine::{redis_command::KeyId, timestamps},
+    lock::keyspace_observer::{Changes, Effect, Entry},
 };
 
 pub(crate) type SharedHistory = watch::Sender<History>;

@@ -15,11 +15,10 @@ use tokio::{
 use crate::{
     engine::{
         inconclusive::{Fallible, inconclusive},
-        redis_command,
+        redis_command, timestamps,
     },
     lock::{
         quota::{Decision, Rate},
-        timestamps,
         trial_run::Case,
         worker::{SAMPLE_INTERVAL, Worker},
         worker_history::{Delivery, Fault, History, Step},

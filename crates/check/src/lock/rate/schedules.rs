@@ -12,6 +12,7 @@ use crate::{
         flags::seconds,
         inconclusive::{Fallible, inconclusive},
         redis_command::KeyId,
+        timestamps,
     },
     lock::{
         keyspace_observer::{Effect, Key},
@@ -19,7 +20,7 @@ use crate::{
         lock_profile::TTL_MAX,
         parallelism,
         quota::{Burst, Clock, Rate},
-        report_card, timestamps,
+        report_card,
         trial_run::{Case, Context},
         worker_history::{Fault, History, Step},
     },
