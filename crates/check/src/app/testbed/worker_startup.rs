@@ -81,6 +81,11 @@ fn polls(log: &IdleLog) -> Polls {
     let labels = |is_selected: fn(&IdleStatement) -> bool| {
         log.0.iter().filter(|(_, it)| is_selected(it)).map(|(label, _)| *label).collect()
     };
+    // A job may release its lock with the same script as the worker does, as with Celery and redis-py.
+    let uses_lock = |script: &IdleStatement| {
+        let mut acquires = log.0.values().map(|it| &it.statement).filter(|it| it.is_redis_claim());
+        acquires.any(|acquire| !acquire.keys.is_disjoint(&script.statement.keys))
+    };
     Polls {
         labels: labels(|_| true),
         fetches: labels(|it| it.has_been_empty && (it.is_periodic() || it.statement.is_blocking())),
@@ -88,6 +93,7 @@ fn polls(log: &IdleLog) -> Polls {
         scripts: log
             .0
             .iter()
+            .filter(|(_, it)| !uses_lock(it))
             .filter_map(|(label, it)| Some((it.statement.script_hash.clone()?, *label)))
             .collect(),
         periodic: labels(IdleStatement::is_periodic),
