@@ -9,6 +9,7 @@ pub(crate) mod credibility;
 pub(crate) mod data_keys;
 mod differences;
 pub(crate) mod evidence;
+mod fencing_token;
 pub(crate) mod former_harms;
 pub(crate) mod gap;
 pub(crate) mod graph;

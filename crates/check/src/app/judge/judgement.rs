@@ -58,9 +58,9 @@ pub(crate) fn judge(
     let candidates = candidates(&run.outcome, experiment, &baseline.references, &empty);
     let closest = candidates.into_iter().map(compare).min_by_key(distance);
     closest.unwrap_or_else(|| {
-        // Some differences in keys are tolerated, so an order that does not match may still pass it.
-        let peers =
-            baseline.references.peers(&run.outcome).filter(|_| run.state.key_changes.is_some());
+        // Some differences in keys and tokens are tolerated, so an order that does not match may pass it.
+        let may_pass = run.state.key_changes.is_some() || run.outcome.has_expired_lease;
+        let peers = baseline.references.peers(&run.outcome).filter(|_| may_pass);
         let passing = peers.map(compare).find(|judgement| judgement.harms.is_empty());
         passing.unwrap_or_else(|| compare(baseline.references.nearest(&run.outcome)))
     })

@@ -150,7 +150,7 @@ pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
 }
 
 /// Whether a Redis command takes or releases a lock, or saves a session.
-fn is_lock_or_session(run: &History, write: &Step) -> bool {
+pub(super) fn is_lock_or_session(run: &History, write: &Step) -> bool {
     let keys = &write.statement.keys;
     let is_lock = keys.iter().all(|key| is_released(run, write.role(), key));
     let is_session = keys.iter().all(|key| word_lists::SESSIONS.has_word_of(&encoding::text(key)));

@@ -11,6 +11,7 @@ use crate::app::{
         },
         data_keys,
         differences::Difference,
+        fencing_token,
         outcome::Run,
         references::Reference,
         refusal,
@@ -109,6 +110,11 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
         excuse: None,
         reason: "an operation that ended differently also sent other messages, or logged an error",
         admits: is_output_of_other_ending,
+    },
+    Tolerance {
+        excuse: None,
+        reason: "a lock expired, and the holder that was fenced out had used up a token",
+        admits: is_unused_token,
     },
     Tolerance {
         excuse: Some(Excuse::PauseTimeout),
@@ -238,6 +244,15 @@ fn is_output_of_other_ending(comparison: &Comparison<'_>, difference: &Differenc
         matches!(other, Success(_) | Failure(_) | Refusal | Reply(_) | RequestOrder)
     };
     matches!(difference, Message(_) | StackTrace(_)) && comparison.differences.iter().any(is_ending)
+}
+
+/// Cases: `lock-short-fenced`, `lock-short-fenced_after_order`.
+fn is_unused_token(
+    Comparison { run, baseline, .. }: &Comparison<'_>,
+    difference: &Difference,
+) -> bool {
+    let (Difference::Data(diff) | Difference::KeyValue(_, diff)) = difference else { return false };
+    run.outcome.has_expired_lease && fencing_token::explains(run, baseline, diff)
 }
 
 /// The application's own deadline has ended the paused operation. Case: `coverage-pause_timeout`.
