@@ -36,6 +36,12 @@ const CASES: &[(&str, &str, &str)] = &[
     ("record = 'a'\njobs = 'auto'", "--serve a --files a", "jobs"),
     ("record = 'a'", "--serve a --replay twice --budget 1", "--replay"),
     (PAY, "--no-isolate --allow-port 1", "--allow-port"),
+    (PAY, "--require no-ttl", ""),
+    (
+        "require = ['no-ttl']\noperations.a.run = 'a'",
+        "--replay twice --require no-ttl",
+        "--require require",
+    ),
     (PAY, "--details --json", "--details"),
     (PAY, "--replay pay,pay/twice --only pay,ship --idempotent", ""),
     (PAY, "--replay pay,pay/A:00000000.1 --only ship --idempotent", "--only --idempotent"),

@@ -10,6 +10,7 @@ pub(crate) mod explanation;
 mod failed_run;
 mod failures;
 pub(crate) mod fingerprint;
+pub(crate) mod lock_faults;
 mod locks;
 pub(crate) mod other_order;
 mod source_call_sites;

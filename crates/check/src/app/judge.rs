@@ -16,6 +16,7 @@ pub(crate) mod graph;
 pub(crate) mod harm;
 pub(crate) mod impact;
 pub(crate) mod judgement;
+pub(crate) mod locks;
 pub(crate) mod observation;
 pub(crate) mod outcome;
 pub(crate) mod pass_gaps;

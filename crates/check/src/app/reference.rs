@@ -107,6 +107,7 @@ fn project_key(name: &str) -> &'static str {
         "invariants" => "A list of queries that must return no row, as `--invariant`.",
         "stub-replies" => "A list of the stub's answers, as `--stub-reply`.",
         "allow" => "A list of the verdicts that are only warnings, as `--allow`.",
+        "require" => "A list of the faults of a Redis lock that fail the check, as `--require`.",
         "strict" => "`true` has the effect of `--strict`. No flag turns it off.",
         "jobs" => "How many schedules run at once, or `\"auto\"`, as `--jobs`.",
         "isolate" => {
@@ -187,7 +188,12 @@ fn verdict(verdict: Verdict) -> Vec<String> {
     let meaning = match verdict {
         Verdict::Race => "Both operations succeeded, and no serial run ends like this.",
         Verdict::Invariant => "A query of `--invariant` returned a row.",
-        Verdict::LeaseExpired => "The data matches no serial run, after a Redis lock expired.",
+        Verdict::LeaseExpired => {
+            "The data matches no serial run, after a Redis lock expired. A [forced expiry](check-app-locks.md) counts only with `--require`."
+        }
+        Verdict::LateRelease => "With `--require`: a client deleted another one's Redis lock.",
+        Verdict::NoTtl => "With `--require`: a Redis lock had no TTL after some step.",
+        Verdict::LockLeak => "With `--require`: a refused client kept a Redis lock.",
         Verdict::Leftover => "An operation failed, and the data matches no serial run.",
         Verdict::Deadlock => "A deadlock failed an operation, which did not retry.",
         Verdict::Retry => "Running an idempotent operation again changed the outcome.",

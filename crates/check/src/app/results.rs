@@ -4,6 +4,7 @@ mod cause;
 pub(crate) mod check_result;
 pub(crate) mod debug_log;
 pub(crate) mod finding;
+pub(crate) mod lock_result;
 pub(crate) mod pair_result;
 pub(crate) mod recording_summary;
 pub(crate) mod testbed_facts;

@@ -269,6 +269,7 @@ async fn search(
     context.files.borrow_mut().note_outcome(Task::Runs, searched.is_ok())?;
     let is_final = !context.files.borrow().needs_second_attempt();
     if searched.is_ok() {
+        context.off_the_clock(Box::pin(check.check_locks(stop))).await;
         let preview = |result: &CheckResult<'_>| {
             if is_final {
                 (listener.preview)(&AppReport::of(result));

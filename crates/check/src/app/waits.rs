@@ -70,10 +70,19 @@ pub(crate) const BEFORE_SAMPLE: Duration = Duration::from_millis(100);
 pub(crate) const SAMPLE: Duration = Duration::from_secs(2);
 /// For all samples of one run.
 pub(crate) const SAMPLING: Duration = Duration::from_secs(20);
-/// The longest lease that expires before a retry.
+/// The longest lease whose end is awaited.
 pub(crate) const LEASE: Duration = Duration::from_secs(60);
 /// The least sleep after which an actor counts as waiting: see [`Timing::stall`].
 const STALL: Duration = Duration::from_millis(1_200);
+
+// Redis locks.
+
+/// The least TTL of a lock that must not expire during a run.
+pub(crate) const KEPT_LOCK: Duration = Duration::from_secs(10);
+/// For all experiments: at least, at most, and with `--require`.
+pub(crate) const LOCKS_MIN: Duration = Duration::from_secs(20);
+pub(crate) const LOCKS_MAX: Duration = Duration::from_secs(60);
+pub(crate) const REQUIRED_LOCKS: Duration = Duration::from_secs(900);
 
 // Work after the response.
 

@@ -30,7 +30,7 @@ use crate::app::{
 /// Without an anomaly, the most steps of each actor that are shown.
 const SHOWN_MAX: usize = 3;
 
-#[derive(Clone)]
+#[derive(Clone, Default)]
 pub(crate) struct Diagnosis {
     pub anomaly: Option<Anomaly>,
     pub explanation: Option<Explanation>,

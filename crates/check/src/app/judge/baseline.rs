@@ -18,6 +18,7 @@ use crate::{
     engine::redis_command::KeyId,
 };
 
+#[derive(Clone)]
 pub(crate) struct Baseline<'a> {
     pub operations: OperationPair<'a>,
     pub observer: Observer,
@@ -76,6 +77,15 @@ impl<'a> Baseline<'a> {
             deviating: Vec::new(),
             evidence,
         }
+    }
+
+    /// A copy whose evidence has only the serial runs.
+    pub(crate) fn fork(&self) -> Self {
+        let mut copy = self.clone();
+        if let Some(evidence) = &mut copy.evidence {
+            evidence.entries.retain(|entry| matches!(entry, Entry::Reference(_)));
+        }
+        copy
     }
 
     /// The serial run of both operations in which this one comes first.

@@ -22,7 +22,7 @@ use crate::app::{
 pub(crate) enum Tier {
     /// Rows, keys or outside calls match no serial run.
     Data,
-    /// An unhandled error or a deadlock, and the data is right.
+    /// An unhandled error, a deadlock or a lock that ends wrongly, and the data is right.
     Error,
     /// Only a response differs.
     Answer,
@@ -34,6 +34,7 @@ impl Tier {
             Verdict::Error | Verdict::Deadlock | Verdict::Constraint | Verdict::InsertOrder => {
                 Self::Error
             }
+            Verdict::LateRelease | Verdict::NoTtl | Verdict::LockLeak => Self::Error,
             Verdict::Invariant => Self::Data,
             _ if harm.differences.iter().all(|difference| difference.source == Source::Reply) => {
                 Self::Answer

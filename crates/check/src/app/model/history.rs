@@ -15,6 +15,7 @@ use crate::{
         exchange::{Call, Exchange},
         exit::Exit,
         ids::{Position, Role, Slot},
+        lock_watch::LockWatch,
         plan::{Fault, Pause, Plan, TracedStep},
         redis_key::KeyChange,
         statement::{
@@ -37,6 +38,8 @@ pub(crate) enum Event {
     /// The server reported that the step waits for a lock.
     Waited(StepIndex),
     Paused(StepIndex),
+    /// Locklab expired the Redis locks of the paused actor.
+    LockExpired(Slot),
     /// The actor kept repeating a statement, as it does to poll for a lock.
     Polled(Slot),
     /// The actor waited for something that no server reports.
@@ -109,6 +112,8 @@ pub(crate) struct History {
     /// What each slot's application or worker printed during the run.
     pub logs: BTreeMap<Slot, String>,
     pub state: FinalState,
+    #[serde(default, skip_serializing_if = "LockWatch::is_empty")]
+    pub lock_watch: LockWatch,
 
     #[serde(skip)]
     pub longest_sleep: Duration,
@@ -162,6 +167,7 @@ impl History {
             endings: BTreeMap::new(),
             logs: BTreeMap::new(),
             state: FinalState { changes, ..FinalState::default() },
+            lock_watch: LockWatch::default(),
             longest_sleep: Duration::ZERO,
         }
     }

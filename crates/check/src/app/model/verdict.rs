@@ -27,6 +27,9 @@ pub(crate) enum Verdict {
     Deadlock,
     Retry,
     LostEvent,
+    LateRelease,
+    NoTtl,
+    LockLeak,
     Error,
     Procedure,
     Constraint,
@@ -48,6 +51,41 @@ pub(crate) enum Severity {
     Note,
     /// The user knows of it.
     Accepted,
+}
+
+/// What can be wrong with a Redis lock. Only `--require` makes it a verdict.
+#[derive(
+    Debug,
+    Clone,
+    Copy,
+    PartialEq,
+    Eq,
+    PartialOrd,
+    Ord,
+    ValueEnum,
+    Serialize,
+    Deserialize,
+    enum_map::Enum,
+    strum::Display,
+)]
+#[serde(rename_all = "kebab-case")]
+#[strum(serialize_all = "kebab-case")]
+pub(crate) enum LockFault {
+    LeaseExpired,
+    LateRelease,
+    NoTtl,
+    LockLeak,
+}
+
+impl From<LockFault> for Verdict {
+    fn from(fault: LockFault) -> Self {
+        match fault {
+            LockFault::LeaseExpired => Self::LeaseExpired,
+            LockFault::LateRelease => Self::LateRelease,
+            LockFault::NoTtl => Self::NoTtl,
+            LockFault::LockLeak => Self::LockLeak,
+        }
+    }
 }
 
 impl Verdict {

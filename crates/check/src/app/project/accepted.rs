@@ -7,10 +7,13 @@ use toml::Spanned;
 
 use crate::{
     app::{
-        model::verdict::Verdict,
+        model::{
+            redis_key::lock_name,
+            verdict::{LockFault, Verdict},
+        },
         project::{secrets::Secrets, toml_text},
     },
-    engine::text::shorten,
+    engine::{redis_command::KeyId, text::shorten},
 };
 
 pub(crate) const NAME: &str = "locklab-accepted.toml";
@@ -45,6 +48,21 @@ pub(crate) struct Fingerprint {
 }
 
 impl Fingerprint {
+    pub(crate) fn of_lock(operations: BTreeSet<String>, fault: LockFault, key: &KeyId) -> Self {
+        Self {
+            operations,
+            former_operations: None,
+            verdict: fault.into(),
+            differences: BTreeSet::new(),
+            former_harms: Vec::new(),
+            statements: BTreeSet::from([format!("redis lock {}", lock_name(key))]),
+            read: None,
+            stale_reads: BTreeSet::new(),
+            run_statements: BTreeSet::new(),
+            error: None,
+        }
+    }
+
     /// Whether `other` is this finding, and has not grown.
     pub(crate) fn covers(&self, other: &Self) -> bool {
         let has_same_cause = match (&self.read, &other.read) {

@@ -10,7 +10,11 @@ use tokio::time::Duration;
 
 use crate::{
     app::{
-        model::{coverage::Shard, replay_flag::Replay, verdict::Verdict},
+        model::{
+            coverage::Shard,
+            replay_flag::Replay,
+            verdict::{LockFault, Verdict},
+        },
         project::{database_kind::DatabaseKind, jobs::Jobs, stub_reply::StubReply},
     },
     engine::flags::between,
@@ -168,6 +172,11 @@ pub struct CheckAppArgs {
     /// Verdicts that are only warnings, separated by commas
     #[arg(long, value_name = "VERDICTS", value_delimiter = ',')]
     pub(crate) allow: Vec<Verdict>,
+
+    /// Faults of your Redis locks that fail the check, separated by commas. By default, they are
+    /// only reported
+    #[arg(long, value_name = "FAULTS", value_delimiter = ',')]
+    pub(crate) require: Vec<LockFault>,
 
     /// Add the findings to locklab-accepted.toml, so that only new ones fail later checks
     #[arg(long, conflicts_with = "replay")]

@@ -13,7 +13,7 @@ use crate::app::{
     model::{
         coverage::{Budget, Shard},
         replay_flag::Replay,
-        verdict::{Severity, Verdict},
+        verdict::{LockFault, Severity, Verdict},
     },
     project::{
         accepted::{self, AcceptedEntry, Fingerprint},
@@ -79,6 +79,7 @@ pub struct Project {
     pub(crate) is_strict: bool,
     pub(crate) has_hooks: bool,
     pub(crate) allowed: Vec<Verdict>,
+    pub(crate) required: Vec<LockFault>,
     pub(crate) accepted: Vec<AcceptedEntry>,
     /// Whether every finding is accepted, and added to the file.
     pub(crate) accepts_all: bool,
@@ -200,6 +201,7 @@ impl Project {
             is_strict: args.strict || file.strict,
             has_hooks: !args.no_hooks,
             allowed: [&file.allow[..], &args.allow].concat(),
+            required: [&file.require[..], &args.require].concat(),
             accepted: accepted::read()?,
             accepts_all: args.accept,
             is_filtered: !args.only.is_empty() || args.replay.is_some() || recording.is_some(),
@@ -254,6 +256,15 @@ impl Project {
 
     pub(crate) fn accepted_entry(&self, finding: &Fingerprint) -> Option<&AcceptedEntry> {
         self.accepted.iter().find(|entry| entry.matches(finding, &self.secrets))
+    }
+
+    /// How long the experiments on Redis locks may take, after `time`.
+    pub(crate) fn lock_time(&self) -> Duration {
+        if self.required.is_empty() {
+            self.time.unwrap_or(waits::LOCKS_MAX).clamp(waits::LOCKS_MIN, waits::LOCKS_MAX)
+        } else {
+            waits::REQUIRED_LOCKS
+        }
     }
 
     pub(crate) fn severity(&self, verdict: Verdict) -> Severity {

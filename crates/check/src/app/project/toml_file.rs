@@ -24,7 +24,7 @@ use toml::{
 };
 
 use crate::app::{
-    model::verdict::Verdict,
+    model::verdict::{LockFault, Verdict},
     project::{
         database_kind::DatabaseKind,
         jobs::Jobs,
@@ -52,6 +52,7 @@ pub(crate) struct ProjectFile {
     pub invariants: Vec<String>,
     pub stub_replies: Vec<Parsed<StubReply>>,
     pub allow: Vec<Verdict>,
+    pub require: Vec<LockFault>,
     pub strict: bool,
     #[serde(deserialize_with = "jobs")]
     pub jobs: Option<Jobs>,

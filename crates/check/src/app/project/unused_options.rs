@@ -61,6 +61,7 @@ fn rules(args: &CheckAppArgs, project: &Project) -> Vec<String> {
             replay.is_some(),
             "with --replay, unless its schedule no longer applies",
         ),
+        ("--require require", replay.is_some(), "with --replay, which checks no Redis lock"),
         ("--details", args.given.has("quiet") || args.given.has("json"), "with --quiet or --json"),
     ];
     let file = &project.file;

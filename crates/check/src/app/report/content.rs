@@ -1,10 +1,13 @@
 //! What a report says. `--json` prints it as it is.
 
+pub(super) mod locks;
+
 use std::collections::BTreeSet;
 
 use locklab_report::counted;
 use serde::Serialize;
 
+use self::locks::LockContent;
 use crate::{
     app::{
         diagnosis::{anomalies::Anomaly, source_files::SourceLine},
@@ -49,6 +52,7 @@ pub(super) struct Content {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub recording: Option<RecordingSummary>,
     pub pairs: Vec<PairContent>,
+    pub locks: Vec<LockContent>,
     /// Of the pairs that have not failed.
     #[serde(flatten)]
     pub caveats: Caveats,
@@ -222,6 +226,9 @@ pub(super) struct FindingContent {
     pub cause: Option<String>,
     /// `None` unless moving the pause has shown the cause.
     pub measurement: Option<Measurement>,
+    /// What the runs cannot tell about the fault of a lock.
+    #[serde(skip)]
+    pub lock_remark: Option<String>,
     pub fix: Option<Fix>,
     /// The kind of its advice.
     #[serde(skip)]
@@ -265,7 +272,11 @@ impl FindingContent {
     pub(super) fn basis(&self) -> Option<&str> {
         let blames_read = !self.dependencies.is_empty() && self.id != Verdict::LeaseExpired;
         let inferred = blames_read.then_some("Not measured: another read may be the cause.");
-        self.measurement.as_ref().map(|it| it.text.as_str()).or(inferred)
+        self.measurement
+            .as_ref()
+            .map(|it| it.text.as_str())
+            .or(inferred)
+            .or(self.lock_remark.as_deref())
     }
 
     /// The flag that runs it again.
@@ -364,14 +375,7 @@ impl Line {
 
     /// For example, "shop/views.py:41 in buy".
     pub(super) fn origin(&self) -> Option<String> {
-        let text = |it: &SourceLine| {
-            let function = it.function.as_ref().map(|it| format!(" in {it}")).unwrap_or_default();
-            format!("{}:{}{function}", it.file, it.line)
-        };
-        let lines = self.source.iter().map(text).collect::<Vec<_>>().join(", from ");
-        Some(lines)
-            .filter(|it| !it.is_empty())
-            .or_else(|| Some(format!("/* {} */", self.comment.as_ref()?)))
+        origin(&self.source).or_else(|| Some(format!("/* {} */", self.comment.as_ref()?)))
     }
 }
 
@@ -480,4 +484,13 @@ pub(super) fn only_request(actor: usize, lines: &[Line]) -> Option<&String> {
     let mut requests =
         lines.iter().filter(|line| line.actor == actor).filter_map(|line| line.request.as_ref());
     requests.next().filter(|first| requests.all(|other| other == *first))
+}
+
+fn origin(source: &[SourceLine]) -> Option<String> {
+    let text = |it: &SourceLine| {
+        let function = it.function.as_ref().map(|it| format!(" in {it}")).unwrap_or_default();
+        format!("{}:{}{function}", it.file, it.line)
+    };
+    let lines = source.iter().map(text).collect::<Vec<_>>().join(", from ");
+    Some(lines).filter(|it| !it.is_empty())
 }

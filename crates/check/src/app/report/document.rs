@@ -93,6 +93,7 @@ pub(crate) fn unchecked(project: Option<&Project>, reason: &str) -> AppReport {
         accepted: Vec::new(),
         outdated: Vec::new(),
         pairs: Vec::new(),
+        locks: Vec::new(),
         caveats: Caveats::default(),
         facts: project.map(scope::commands).unwrap_or_default(),
     };

@@ -28,7 +28,7 @@ use crate::{
         report::{
             advice_text,
             content::{DependencyContent, FindingContent, Fix, FixStatus, Line, Measurement},
-            finding_title, masking,
+            finding_title, lock_wording, masking,
             transcript::Transcript,
         },
         results::finding::{Finding, FollowUp},
@@ -66,7 +66,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         let step = conflict.iter().position(|line| line.step == Some(opener))?;
         Some(Measurement { step, text: measured(finding, opener, &conflict[step]) })
     });
-    FindingContent {
+    let content = FindingContent {
         id: harm.verdict,
         label: finding_title::label(finding),
         relevance: finding_title::relevance(finding),
@@ -107,6 +107,18 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         source_hint: (sources.was_tried && sources.is_empty()).then_some(SOURCE_HINT),
         guide: diagnosis.advice().and_then(advice_text::guide),
         is_fix_pending: finding.follow_up.is_fix_pending,
+        lock_remark: None,
+    };
+    let Some(lock) = &finding.lock else { return content };
+    let text = lock_wording::fix(lock.fix, operations.project.db.dialect()).to_owned();
+    FindingContent {
+        lock_remark: lock_wording::remark(lock, operations.project),
+        fix: Some(Fix { status: FixStatus::Likely, tried: None, text }),
+        guide: Some(lock_wording::GUIDE),
+        // A value of --replay expires no lock.
+        replay: None,
+        only: operations.names().map(|_| Vec::from_iter(operations.routes()).join(",")),
+        ..content
     }
 }
 

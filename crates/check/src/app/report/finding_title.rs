@@ -24,7 +24,7 @@ use crate::{
         project::operation_pair::OperationPair,
         report::{
             content::{DifferenceContent, Excerpt},
-            masking,
+            lock_wording, masking,
         },
         results::finding::Finding,
     },
@@ -292,6 +292,9 @@ fn describe_harm(
     first: Option<String>,
     name: &dyn Fn(Role) -> String,
 ) -> (&'static str, String) {
+    if let Some(lock) = &finding.lock {
+        return lock_wording::fault(finding, lock, first, operations.project);
+    }
     let failed = Role::OPERATIONS.into_iter().find(|it| !run.outcome.succeeded.contains(it));
     let name = |role: Option<Role>| role.map(name).unwrap_or_default();
     let refused = Role::OPERATIONS.into_iter().find(|it| !harm.serial_successes.contains(it));
@@ -389,6 +392,7 @@ fn describe_harm(
                 .to_owned(),
         ),
         Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
+        Verdict::LateRelease | Verdict::NoTtl | Verdict::LockLeak => ("Lock", String::new()),
         Verdict::Reply => ("Reply", first.unwrap_or_default()),
         Verdict::Cache if is_unknown_key(finding) => ("Redis key", first.unwrap_or_default()),
         Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),

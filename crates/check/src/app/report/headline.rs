@@ -19,9 +19,9 @@ use crate::app::{
     report::{
         content::{
             AcceptedContent, Caveats, Conclusion, Content, Counts, FindingContent, OutdatedContent,
-            PairContent, Tally,
+            PairContent, Tally, locks::LockContent,
         },
-        finding_content, finding_title, gaps_and_excuses, masking, scope,
+        finding_content, finding_title, gaps_and_excuses, lock_content, masking, scope,
     },
     results::{
         check_result::{CheckResult, Place},
@@ -69,6 +69,7 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         .into_iter()
         .chain(doubts(&pairs))
         .chain(hidden)
+        .chain(lock_content::unchecked_requirement(check))
         .reduce(|one, next| format!("{one}\n{next}"));
     let reason = check.aborted.clone().or(doubts).or_else(|| {
         // A shard may own no schedule.
@@ -91,10 +92,11 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         check.testbed.bottleneck.iter().filter(|_| reason.is_some() || failure.is_some());
     let advice = Vec::from_iter(bottleneck.map(|advice| format!("--time was up. {advice}")));
     let reason = reason.into_iter().chain(advice).reduce(|one, next| format!("{one}\n{next}"));
+    let locks = lock_content::of(check);
     let (result, headline) = match (failure, &reason) {
         (Some(failure), _) => (Conclusion::Fail, failure.title.clone()),
         (None, Some(_)) => (Conclusion::Inconclusive, inconclusive_line(check, &caveats)),
-        (None, None) => (Conclusion::Pass, pass_line(check, &findings, &caveats)),
+        (None, None) => (Conclusion::Pass, pass_line(check, &findings, &locks, &caveats)),
     };
     let outdated = check.outdated_entries().into_iter().map(outdated).collect();
     Content {
@@ -106,6 +108,7 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         outdated,
         recording: check.recording.clone(),
         pairs,
+        locks,
         caveats,
         facts: scope::facts(check, result == Conclusion::Pass),
     }
@@ -333,7 +336,12 @@ fn inconclusive_line(check: &CheckResult<'_>, caveats: &Caveats) -> String {
     }
 }
 
-fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Caveats) -> String {
+fn pass_line(
+    check: &CheckResult<'_>,
+    findings: &[FindingContent],
+    locks: &[LockContent],
+    caveats: &Caveats,
+) -> String {
     let pairs: Vec<&PairResult<'_>> = check.pairs.iter().collect();
     let is_complete =
         check.recording.as_ref().is_none_or(|recording| {
@@ -347,7 +355,10 @@ fn pass_line(check: &CheckResult<'_>, findings: &[FindingContent], caveats: &Cav
     warnings.dedup();
     let warning =
         (!warnings.is_empty()).then(|| format!("there is a warning ({})", warnings.join(", ")));
-    let clauses = warning.into_iter().chain(caveats.gaps.iter().map(|gap| gap.text.clone()));
+    let clauses = lock_content::caveat(locks)
+        .into_iter()
+        .chain(warning)
+        .chain(caveats.gaps.iter().map(|gap| gap.text.clone()));
     let clauses = clauses.collect::<Vec<_>>().join(", and ");
     let is_replay = pairs.iter().any(|it| it.progress.is_replay);
 

@@ -10,8 +10,12 @@ use crate::{
         judge::comparison::record_diff::DiffKind,
         model::verdict::Severity,
         report::{
-            content::{Conclusion, Content, DifferenceContent, FindingContent, Line, only_request},
-            overview,
+            content::{
+                Conclusion, Content, DifferenceContent, FindingContent, Line,
+                locks::{LockContent, Status},
+                only_request,
+            },
+            lock_content, overview,
             short_names::ShortNames,
         },
     },
@@ -46,6 +50,7 @@ pub(super) fn render(content: &Content) -> Markup {
                 dl.facts { @for (heading, text) in content.accepted_lines() { dt { (heading) } dd { (text) } } }
             }
         }
+        @if !content.locks.is_empty() { (locks(&content.locks)) }
         @if let Some(reason) = content.reason.as_ref().filter(|_| content.result == Conclusion::Fail) {
             section.part.panel { h2 { "Not everything was checked" } pre.output { (reason) } }
         }
@@ -130,6 +135,37 @@ fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Marku
                 details { summary { "Values that differ" } @for it in &finding.differences { (values(it)) } }
             }
             details { summary { "Whole schedule" } (steps(finding, &finding.schedule, true)) }
+        }
+    }
+}
+
+fn locks(locks: &[LockContent]) -> Markup {
+    let class = |status| match status {
+        Status::Fault => "pill wrong",
+        Status::NotChecked | Status::Unclear => "pill not-passed",
+        Status::Ok => "pill right",
+        Status::NotApplicable => "pill",
+    };
+    html! {
+        section.part.panel.finding.locks {
+            h2 { (lock_content::HEADING) }
+            @for lock in locks {
+                h3 { code { (lock.key) } ", " (lock.description()) }
+                dl.facts {
+                    @for check in &lock.checks {
+                        dt { code { (check.id) } span class=(class(check.status)) { (check.status.to_string().to_uppercase()) } }
+                        dd {
+                            (check.text)
+                            @if let Some(place) = check.place() { span.place { (place) } }
+                            @if let Some(fix) = &check.fix { p.fix { b { "Fix:" } " " (linked(fix)) } }
+                            @if let Some(finding) = &check.finding {
+                                details { summary { "Whole schedule" } (steps(finding, &finding.schedule, true)) }
+                            }
+                        }
+                    }
+                }
+            }
+            @if let Some(hint) = lock_content::hint(locks) { p { (linked(&hint)) } }
         }
     }
 }

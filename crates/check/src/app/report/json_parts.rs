@@ -52,7 +52,7 @@ pub(super) fn unchecked(project: Option<&Project>, reason: &str, facts: &[Fact])
     vec![verdict, scope(project, facts)]
 }
 
-/// No schedule makes a key expire, so that is never reported as passed.
+/// What a Redis lock has passed is in the member `locks`.
 fn add_passes(part: &mut Part, project: &Project, content: &Content) {
     let schedules = counted(
         content.pairs.iter().map(|it| it.schedules()).sum::<usize>() as u64,
@@ -94,6 +94,9 @@ fn claim(verdict: Verdict) -> String {
         Verdict::Leftover => "an operation that fails leaves the rows of a serial run",
         Verdict::Deadlock => "no operation fails with a deadlock",
         Verdict::Retry => "an operation that runs twice leaves the result of one run",
+        Verdict::LateRelease => "no client deletes the Redis lock of another",
+        Verdict::NoTtl => "a Redis lock always has a TTL",
+        Verdict::LockLeak => "a refused client releases its Redis lock",
         Verdict::Error => "no operation ends with an error that no serial run has",
         Verdict::Procedure => "every round trip can be paused",
         Verdict::Constraint => {

@@ -194,11 +194,13 @@ pub(super) fn facts(check: &CheckResult<'_>, is_pass: bool) -> Vec<Fact> {
         (!project.operations().iter().all(|it| it.is_idempotent))
             .then_some("crashes (see --idempotent)"),
     );
-    unchecked.extend(
-        steps()
-            .any(|it| it.statement.kind == Kind::Redis)
-            .then_some("a pause that outlasts a Redis TTL (see `locklab check`)"),
-    );
+    unchecked.extend(steps().any(|it| it.statement.kind == Kind::Redis).then_some(
+        if check.locks.is_empty() {
+            "a pause that outlasts a Redis TTL (see `locklab check`)"
+        } else {
+            "the expiry of other Redis keys"
+        },
+    ));
     unchecked
         .extend(project.serve.is_some().then_some("work that starts over 4 s after the response"));
     let skips_operations = project.recording.as_ref().is_some_and(|it| it.skips_operations);

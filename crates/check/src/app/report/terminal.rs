@@ -8,7 +8,7 @@ use locklab_report::{Report, counted};
 use crate::app::report::{
     content::{Conclusion, Content, Fact, FindingContent, REFUSED},
     finding_text::FindingText,
-    overview,
+    lock_content, lock_text, overview,
     short_names::ShortNames,
     text_writer::{INDENT, Verbosity, Writer},
 };
@@ -42,8 +42,9 @@ pub(super) fn render(
 ) -> String {
     let mut writer = Writer::new(width.clamp(*WIDTH.start(), *WIDTH.end()), verbosity);
     if content.result != Conclusion::Fail {
-        let colour =
-            if content.result == Conclusion::Pass { AnsiColor::Green } else { AnsiColor::Yellow };
+        let is_clean =
+            content.result == Conclusion::Pass && lock_content::caveat(&content.locks).is_none();
+        let colour = if is_clean { AnsiColor::Green } else { AnsiColor::Yellow };
         writer.paragraph(0, &content.headline, colour.on_default().bold());
         writer.reason(content);
     }
@@ -120,6 +121,7 @@ impl Writer {
             self.reason(content);
         }
         if self.verbosity != Verbosity::Quiet {
+            lock_text::write(self, &content.locks);
             self.scope(content, report);
             self.pairs(content);
         }

@@ -67,7 +67,7 @@ impl<'a> Transcript<'a> {
         let Finding { run, diagnosis, .. } = self.finding;
         let is_shown = |event: &&Event| match **event {
             Event::Answered(index) | Event::Waited(index) => diagnosis.steps.contains(&index),
-            Event::Crashed(_) => true,
+            Event::Crashed(_) | Event::LockExpired(_) => true,
             // After a failed write, the success is the harm.
             Event::Ended(slot) => {
                 !run.outcome.succeeded.contains(&slot.role())
@@ -114,6 +114,7 @@ impl<'a> Transcript<'a> {
             Event::Answered(index) => self.step(index, self.result(&run.steps[index])),
             Event::Waited(index) => self.step(index, Some("waits for a lock".to_owned())),
             Event::Paused(index) => remark(run.steps[index].slot, "paused"),
+            Event::LockExpired(slot) => remark(slot, "its lock expires"),
             Event::Polled(slot) => remark(slot, "keeps retrying"),
             Event::Stalled(slot) => remark(slot, "waits outside the database"),
             Event::Crashed(slot) => remark(slot, "killed"),

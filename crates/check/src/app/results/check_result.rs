@@ -9,12 +9,14 @@ use crate::app::{
         verdict::{Severity, Verdict},
     },
     project::{
-        accepted::AcceptedEntry, operation::Operation, operation_pair::OperationPair,
+        accepted::{AcceptedEntry, Fingerprint},
+        operation::Operation,
+        operation_pair::OperationPair,
         settings::Project,
     },
     results::{
-        cause, finding::Finding, pair_result::PairResult, recording_summary::RecordingSummary,
-        testbed_facts::TestbedFacts,
+        cause, finding::Finding, lock_result::LockSummary, pair_result::PairResult,
+        recording_summary::RecordingSummary, testbed_facts::TestbedFacts,
     },
 };
 
@@ -26,6 +28,7 @@ pub(crate) struct CheckResult<'a> {
     pub unchecked: Vec<(OperationPair<'a>, String)>,
     /// The pairs that need no run, because their operations share nothing.
     pub independent: Vec<OperationPair<'a>>,
+    pub locks: Vec<LockSummary>,
     pub recording: Option<RecordingSummary>,
     /// Why the search did not come to its end.
     pub aborted: Option<String>,
@@ -35,6 +38,31 @@ pub(crate) struct CheckResult<'a> {
 }
 
 impl CheckResult<'_> {
+    /// Also makes each fault of `--require` a finding of its pair.
+    pub(crate) fn summarize_locks(&mut self) {
+        for (number, pair) in self.pairs.iter().enumerate() {
+            pair.locks.iter().for_each(|result| result.summarize(number, &mut self.locks));
+        }
+        let all = self.locks.iter().flat_map(|lock| &lock.checks);
+        let required = all.filter(|(fault, _)| self.project.required.contains(fault));
+        for check in required.flat_map(|(_, checks)| checks).filter(|check| check.is_fault()) {
+            self.pairs[check.pair].findings.extend(check.finding.clone());
+            self.pairs[check.pair].update_severities();
+        }
+    }
+
+    /// Whether an entry is that of a lock fault which is still there, or was not checked.
+    fn may_have_lock_fault(&self, entry: &AcceptedEntry) -> bool {
+        self.locks.iter().any(|lock| {
+            lock.checks.iter().any(|(fault, checks)| {
+                let own =
+                    Fingerprint::of_lock(entry.fingerprint.operations.clone(), fault, &lock.key);
+                entry.matches(&own, &self.project.secrets)
+                    && checks.iter().any(|check| check.is_fault() || check.result.is_err())
+            })
+        })
+    }
+
     /// Why an operation was not put to the test, if it did its work in no serial run of any pair.
     pub(crate) fn idleness(&self, operation: &Operation) -> Option<String> {
         let mut last_response = None;
@@ -129,6 +157,7 @@ impl CheckResult<'_> {
             let is_in_scope = own.peek().is_some()
                 || has_all_named_operations && entry.fingerprint.has_named_operations();
             is_in_scope
+                && !self.may_have_lock_fault(entry)
                 && own.all(PairResult::is_exhausted)
                 && !self.unchecked.iter().any(|(operations, _)| is_own(operations))
                 && !findings

@@ -7,6 +7,7 @@ use crate::app::{
         analysis::{self, Diagnosis},
         explanation::{Candidate, FixResult},
         fingerprint,
+        lock_faults::LockDiagnosis,
         source_lines::SourceLines,
     },
     judge::{
@@ -32,6 +33,8 @@ pub(crate) struct Finding {
     /// The route or the name of the operation whose step opens the race window.
     pub victim: Option<String>,
     pub follow_up: FollowUp,
+    /// Present if an experiment on a Redis lock has found it.
+    pub lock: Option<LockDiagnosis>,
 }
 
 impl Finding {

@@ -32,6 +32,7 @@ use crate::app::{
     results::{
         debug_log,
         finding::{Finding, FollowUp},
+        lock_result::LockResult,
         testbed_facts::TestbedFacts,
     },
 };
@@ -78,6 +79,7 @@ pub(crate) struct PairResult<'a> {
     pub suspect: Option<Harm>,
     /// In the order in which they were found.
     pub findings: Vec<Finding>,
+    pub locks: Vec<LockResult<'a>>,
     pub progress: Progress,
     /// Those of each schedule with one pause that has run.
     pub symptoms: BTreeMap<Plan, Symptoms>,
@@ -119,6 +121,7 @@ impl<'a> PairResult<'a> {
             baseline,
             suspect: None,
             findings: Vec::new(),
+            locks: Vec::new(),
             progress: Progress::default(),
             symptoms: BTreeMap::new(),
             stalled: 0,
@@ -219,7 +222,7 @@ impl<'a> PairResult<'a> {
     }
 
     /// One finding may claim the accepted entry of another.
-    fn update_severities(&mut self) {
+    pub(super) fn update_severities(&mut self) {
         let accepts_all = self.baseline.operations.project.accepts_all;
         for index in 0..self.findings.len() {
             self.findings[index].severity =
@@ -272,6 +275,7 @@ impl<'a> PairResult<'a> {
             fingerprint,
             victim: None,
             follow_up: FollowUp::default(),
+            lock: None,
         }
     }
 

@@ -1,5 +1,6 @@
 //! The operations and workers of one run, as actors of the scheduler.
 
+mod lock_keys;
 mod queue_jobs;
 pub(crate) mod request_or_command;
 
@@ -23,6 +24,7 @@ use crate::{
             exchange::Exchange,
             history::Event,
             ids::{Position, Role, Slot},
+            lock_watch::{KeyState, LockConditions},
             plan::{Fault, FaultKind, Pause, Plan},
             statement::{parsed::Label, sql_facts::Kind},
             step::{Stage, Step, StepIndex, Tampering},
@@ -70,6 +72,7 @@ pub(crate) struct Conditions {
     pub delays: BTreeMap<Pause, Duration>,
     /// Collects the stacks at each step.
     pub sampler: Option<Rc<RefCell<StackSampler>>>,
+    pub locks: LockConditions,
 }
 
 /// A step that the scheduler chose to perform.
@@ -114,6 +117,8 @@ pub(crate) struct Actors<'a, 'b> {
     pub exited: Vec<(Slot, Process)>,
     pub events: Vec<Event>,
     pub performed: Vec<Performed>,
+    /// Those of the watched keys, before and after each performed step.
+    pub lock_states: Vec<[Vec<KeyState>; 2]>,
     pub longest_sleep: Duration,
     /// How long it has waited for the polls of workers.
     pub poll_wait: Duration,
@@ -151,6 +156,7 @@ impl<'a, 'b> Actors<'a, 'b> {
             exited: Vec::new(),
             events: Vec::new(),
             performed: Vec::new(),
+            lock_states: Vec::new(),
             longest_sleep: Duration::ZERO,
             poll_wait: Duration::ZERO,
         };
@@ -552,6 +558,8 @@ impl System for Actors<'_, '_> {
     async fn state(&mut self, actor: Actor) -> Fallible<State<Label>> {
         let slot = self.plan.slot(Position(actor));
         self.ready = None;
+        self.end_polls_of_paused_worker().await?;
+        self.expire_locks().await?;
         if slot.is_operation() {
             self.operation_state(slot).await
         } else {
@@ -581,9 +589,11 @@ impl System for Actors<'_, '_> {
             .entry(self.traffic.borrow().steps[index].statement.label())
             .or_default() += 1;
         self.states[slot].is_stalled = false;
+        let keys = self.read_lock_keys().await?;
         self.send(index);
         self.progress += usize::from(self.may_wake_worker(index));
-        self.settle().await
+        self.settle().await?;
+        self.record_lock_keys(index, keys).await
     }
 
     async fn inject(&mut self, _: Actor, fault: &FaultKind) -> Fallible<()> {

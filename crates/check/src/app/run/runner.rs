@@ -15,6 +15,7 @@ use crate::{
             exit::Exit,
             history::{self, Ending, FinalState, History, Violation},
             ids::{Role, Slot},
+            lock_watch::LockWatch,
             plan::{FaultKind, Plan, TracedStep},
             redis_key::KeyChange,
             statement::parsed::{PLAIN_SETS, is_redis_read, is_redis_update},
@@ -275,7 +276,9 @@ impl<'a> Runner<'a> {
             || fault
                 .is_some_and(|it| matches!(it.kind, FaultKind::Rejection | FaultKind::WriteError));
         let trace = trace.or_else(|error| if may_hang { Ok(no_trace()) } else { Err(error) })?;
-        let Actors { states, exited, events, performed, longest_sleep, poll_wait, .. } = actors;
+        let Actors {
+            states, exited, events, performed, lock_states, longest_sleep, poll_wait, ..
+        } = actors;
         self.poll_wait += poll_wait;
         let (steps, exchanges) = self.testbed.gate().end_run();
         let mut endings = BTreeMap::new();
@@ -305,6 +308,7 @@ impl<'a> Runner<'a> {
             endings,
             logs: Slot::ALL.into_iter().filter_map(log).collect(),
             state: FinalState::default(),
+            lock_watch: LockWatch { conditions: conditions.locks.clone(), states: lock_states },
             longest_sleep,
         })
     }

@@ -149,6 +149,21 @@ pub(super) async fn investigate(
     Ok(())
 }
 
+/// Repeats serial orders while a clock or chance may explain a run.
+pub(super) async fn rule_out_clock_and_chance(
+    runner: &mut Runner<'_>,
+    baseline: &mut Baseline<'_>,
+    run: &Run,
+    nearest: &Plan,
+    is_suspect: &dyn Fn(&Baseline<'_>) -> bool,
+) -> Fallible<()> {
+    sample_in_later_second(runner, baseline, run, nearest).await?;
+    if baseline.references.depends_on_chance() {
+        repeat_serial_runs(runner, baseline, run, nearest, is_suspect).await?;
+    }
+    Ok(())
+}
+
 /// Whether a stale read explains a harm of two requests that store times, and their pace cannot:
 /// the pause was short, and more than a time differs. Exact replays then suffice to confirm it.
 fn is_plain_race(baseline: &Baseline<'_>, harm: &Harm, run: &Run) -> bool {

@@ -201,6 +201,7 @@ impl Task {
     ) -> Fallible<()> {
         let context = runner.testbed.context;
         let schedules_max = match self {
+            Self::SourceLines if finding.lock.is_some() => return Ok(()),
             Self::SourceLines => {
                 context.progress("Finding the source lines");
                 hook_trial::verify(runner, baseline).await?;

@@ -20,6 +20,9 @@ const FAILURE: &str = "Findings may lack source lines, because your application 
 /// Restarts the application and the workers with the hooks.
 pub(super) async fn load(runner: &mut Runner<'_>, baseline: &Baseline<'_>) -> Fallible<()> {
     let testbed = &mut runner.testbed;
+    if testbed.commands.hooks.is_some() {
+        return Ok(());
+    }
     testbed.commands.hooks = testbed.context.hooks();
     let mut processes = testbed.processes.values().flatten().flat_map(Process::ids);
     if testbed.commands.hooks.is_none() || !processes.any(Hooks::applies_to) {

@@ -84,6 +84,7 @@ impl<'a> Check<'a> {
             pairs: Vec::new(),
             unchecked: Vec::new(),
             independent: Vec::new(),
+            locks: Vec::new(),
             recording: None,
             aborted: None,
             timestamp,
@@ -106,6 +107,7 @@ impl<'a> Check<'a> {
     /// Forgets every pair.
     pub(super) fn clear(&mut self) {
         self.result.pairs.clear();
+        self.result.locks.clear();
         self.placements.clear();
         self.result.unchecked.clear();
         self.result.aborted = None;

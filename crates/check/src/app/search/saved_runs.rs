@@ -17,6 +17,7 @@ use crate::{
         results::{
             check_result::CheckResult,
             finding::{Finding, FollowUp},
+            lock_result::{LockEvidence, LockResult},
             pair_result::{PairResult, Progress},
             recording_summary::RecordingSummary,
             testbed_facts::TestbedFacts,
@@ -60,6 +61,15 @@ struct SavedPair {
     evidence: Evidence,
     /// Each with the verdict and the schedule number of its finding.
     follow_ups: Vec<(Verdict, usize, FollowUp)>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    locks: Vec<SavedLocks>,
+}
+
+#[derive(Serialize, Deserialize)]
+struct SavedLocks {
+    operations: SavedOperations,
+    baseline: Evidence,
+    evidence: LockEvidence,
 }
 
 impl SavedCheck {
@@ -70,6 +80,13 @@ impl SavedCheck {
     ) -> Self {
         let operations = |operations: &OperationPair<'_>| (operations.names(), operations.is_retry);
         let follow_up = |it: &Finding| (it.harm.verdict, it.schedule_number, it.follow_up.clone());
+        let locks = |LockResult { baseline, evidence }: &LockResult<'_>| {
+            Some(SavedLocks {
+                operations: operations(&baseline.operations),
+                baseline: baseline.evidence.clone()?,
+                evidence: evidence.clone(),
+            })
+        };
         let pair = |pair: &PairResult<'_>| {
             Some(SavedPair {
                 operations: operations(&pair.baseline.operations),
@@ -77,6 +94,7 @@ impl SavedCheck {
                 background_tables: pair.baseline.observer.ignored.background(),
                 evidence: pair.baseline.evidence.clone()?,
                 follow_ups: pair.findings.iter().map(follow_up).collect(),
+                locks: pair.locks.iter().filter_map(locks).collect(),
             })
         };
 
@@ -142,25 +160,15 @@ impl SavedResult {
         let operations = |(names, is_retry): SavedOperations| {
             OperationPair::named(project, names.as_ref(), is_retry)
         };
-        let judge_pair = |mut saved: SavedPair| {
-            let mut ignored = Ignored::new(&project.ignore, testbed.heartbeats.clone());
-            ignored.add_background(&saved.background_tables);
-            saved
-                .evidence
-                .runs_mut()
-                .into_iter()
-                .for_each(|run| run.history.parse_again(project.db.dialect(), &catalog));
-            let serial = mem::take(&mut saved.evidence.serial);
-            let baseline = Baseline::new(
-                operations(saved.operations),
-                &ignored,
-                serial,
-                saved.evidence.order_varies,
-            );
-
-            let mut pair = PairResult::new(baseline);
-            pair.progress = saved.progress;
-            for mut entry in saved.evidence.entries {
+        let judge_evidence = |names, mut evidence: Evidence, progress, ignored: &Ignored| {
+            for run in evidence.runs_mut() {
+                run.history.parse_again(project.db.dialect(), &catalog);
+            }
+            let Evidence { serial, order_varies, entries, .. } = evidence;
+            let mut pair =
+                PairResult::new(Baseline::new(operations(names), ignored, serial, order_varies));
+            pair.progress = progress;
+            for mut entry in entries {
                 for run in entry.runs_mut() {
                     pair.baseline.observer.update(run);
                 }
@@ -171,6 +179,22 @@ impl SavedResult {
                     Entry::Window(finding, window) => pair.add_window(finding, &window),
                 }
             }
+            pair
+        };
+        let judge_pair = |saved: SavedPair| {
+            let mut ignored = Ignored::new(&project.ignore, testbed.heartbeats.clone());
+            ignored.add_background(&saved.background_tables);
+            let mut pair =
+                judge_evidence(saved.operations, saved.evidence, saved.progress, &ignored);
+            for SavedLocks { operations, baseline, mut evidence } in saved.locks {
+                let baseline =
+                    judge_evidence(operations, baseline, Progress::default(), &ignored).baseline;
+                for run in evidence.study.runs.iter_mut().flat_map(|it| &mut it.run) {
+                    run.history.parse_again(project.db.dialect(), &catalog);
+                    baseline.observer.update(run);
+                }
+                pair.locks.push(LockResult { baseline, evidence });
+            }
             for (verdict, number, follow_up) in saved.follow_ups {
                 let is_same = |it: &&mut Finding| it.id() == (verdict, number);
                 if let Some(finding) = pair.findings.iter_mut().find(is_same) {
@@ -179,7 +203,7 @@ impl SavedResult {
             }
             pair
         };
-        Ok(CheckResult {
+        let mut result = CheckResult {
             project,
             pairs: pairs.into_iter().map(judge_pair).collect(),
             unchecked: unchecked.into_iter().map(|(it, reason)| (operations(it), reason)).collect(),
@@ -188,6 +212,9 @@ impl SavedResult {
             aborted,
             timestamp: String::new(),
             testbed,
-        })
+            locks: Vec::new(),
+        };
+        result.summarize_locks();
+        Ok(result)
     }
 }

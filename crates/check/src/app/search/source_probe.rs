@@ -89,7 +89,9 @@ async fn sample(
     let hooks = runner.testbed.commands.hooks.filter(|_| runner.probes.has_hook != Some(false));
     let Some(hooks) = hooks else { return Ok(Vec::new()) };
     let sampler = Rc::default();
-    let conditions = Conditions { sampler: Some(Rc::clone(&sampler)), ..Conditions::default() };
+    let locks = run.lock_watch.conditions.clone();
+    let conditions =
+        Conditions { sampler: Some(Rc::clone(&sampler)), locks, ..Conditions::default() };
     runner.reset(operations).await?;
     let replay = runner.probe(operations, &run.plan, &conditions).await?;
     let programs = Vec::from_iter(runner.testbed.processes.values().flatten());
@@ -126,7 +128,8 @@ async fn reject(
 ) -> Fallible<Option<Stack>> {
     let role = step.id.actor;
     let fault = Fault { step: step.id, kind: FaultKind::Rejection };
-    let conditions = Conditions { fault: Some(fault), ..Conditions::default() };
+    let locks = run.lock_watch.conditions.clone();
+    let conditions = Conditions { fault: Some(fault), locks, ..Conditions::default() };
     let mut plan = run.plan.prefix(step.pauses_before);
     // The other operation would only run after the error.
     if plan.pauses.is_empty() && role != Role::Worker && plan.order.first() == Some(&role) {

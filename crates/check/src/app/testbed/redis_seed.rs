@@ -341,6 +341,11 @@ impl RedisSeed {
         Ok(u64::try_from(ttl).ok().map(Duration::from_millis))
     }
 
+    pub(crate) async fn set_ttl(&mut self, (database, key): &KeyId, ttl: Duration) -> Fallible<()> {
+        self.select(*database).await?;
+        Ok(cmd("EXPIRE").arg((key, ttl.as_secs())).exec_async(&mut self.connection).await?)
+    }
+
     pub(crate) async fn delete(&mut self, (database, key): &KeyId) -> Fallible<()> {
         self.select(*database).await?;
         Ok(cmd("DEL").arg(key).exec_async(&mut self.connection).await?)
@@ -354,6 +359,17 @@ impl RedisSeed {
         let info: InfoDict = cmd("INFO").query_async(&mut self.connection).await?;
         let count = |name| info.get(name).unwrap_or_default();
         Ok((count("rdb_changes_since_last_save"), count("expired_keys")))
+    }
+
+    /// Ends a client's blocking command, as its timeout would.
+    pub(crate) async fn unblock(&mut self, client: SocketAddr) -> Fallible<()> {
+        let clients: String = cmd("CLIENT").arg("LIST").query_async(&mut self.connection).await?;
+        let address = format!(" addr={client} ");
+        for (id, _) in clients.lines().filter_map(|it| it.strip_prefix("id=")?.split_once(&address))
+        {
+            cmd("CLIENT").arg(("UNBLOCK", id)).exec_async(&mut self.connection).await?;
+        }
+        Ok(())
     }
 
     /// Whether the server reports that this client is blocked, as in `BLPOP`.

@@ -1,0 +1,94 @@
+//! Explains a fault of a Redis lock, and chooses its fix.
+
+use crate::{
+    app::{
+        diagnosis::analysis::Diagnosis,
+        judge::{
+            comparison::{record::Source, record_diff::DiffKind},
+            impact::Impact,
+            locks::Proof,
+            outcome::Run,
+        },
+        model::{statement::sql_facts::Kind, step::Step, verdict::LockFault},
+    },
+    engine::redis_command::KeyId,
+};
+
+#[derive(Clone)]
+pub(crate) struct LockDiagnosis {
+    pub key: KeyId,
+    pub fault: LockFault,
+    pub fix: LockFix,
+    /// Whether the lock had expired at the blamed step.
+    pub has_expired: bool,
+    /// Whether a pause as long as the TTL has shown it too.
+    pub is_real_time: bool,
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum LockFix {
+    RowLock,
+    AdvisoryLock,
+    OwnerScript,
+    ClaimBeforeCall,
+    ReleaseByToken,
+    TtlWithAcquire,
+    ReleaseAlways,
+}
+
+pub(crate) fn diagnose(
+    key: &KeyId,
+    fault: LockFault,
+    proof: &Proof,
+    run: &Run,
+) -> (Diagnosis, LockDiagnosis) {
+    let mut differences = Vec::from_iter(proof.harm.iter().flat_map(|it| it.differences.clone()));
+    // A count of rows says more than a value, but a count of Redis entries says less.
+    differences.sort_by_key(|it| {
+        (
+            Impact::of(it),
+            matches!(it.kind, DiffKind::Changed { .. }) != (it.source == Source::Redis),
+        )
+    });
+    let diagnosis = Diagnosis {
+        culprits: vec![proof.culprit],
+        steps: proof.context.iter().copied().chain([proof.culprit]).collect(),
+        differences,
+        ..Diagnosis::default()
+    };
+    let fix = match fault {
+        LockFault::LeaseExpired => expiry_fix(&diagnosis, &run.steps[proof.culprit], run),
+        LockFault::LateRelease => LockFix::ReleaseByToken,
+        LockFault::NoTtl => LockFix::TtlWithAcquire,
+        LockFault::LockLeak => LockFix::ReleaseAlways,
+    };
+    let conditions = &run.lock_watch.conditions;
+    let has_expired = conditions.expiring.iter().any(|index| conditions.keys[*index] == *key);
+    let is_real_time = proof.is_real_time;
+    (diagnosis, LockDiagnosis { key: key.clone(), fault, fix, has_expired, is_real_time })
+}
+
+fn expiry_fix(Diagnosis { differences, .. }: &Diagnosis, write: &Step, run: &Run) -> LockFix {
+    let own = || run.steps.iter().filter(|step| step.slot == write.slot);
+    // An ORM may read a new row back.
+    let before_write = || own().take_while(|it| it.statement.label() != write.statement.label());
+    let is_read = |table: &String| {
+        before_write().any(|it| it.is_read() && it.statement.tables.contains(table))
+    };
+    let checked_writes =
+        Vec::from_iter(own().filter(|it| it.statement.target.as_ref().is_some_and(is_read)));
+    // No row lock covers a check for a row that is then inserted.
+    let has_row =
+        !checked_writes.is_empty() && checked_writes.iter().all(|it| !it.statement.is_insert());
+    if differences.iter().any(|it| matches!(it.source, Source::Call | Source::Email)) {
+        LockFix::ClaimBeforeCall
+    } else if write.statement.kind == Kind::Redis
+        && differences.iter().all(|it| it.source == Source::Redis)
+    {
+        LockFix::OwnerScript
+    } else if has_row {
+        LockFix::RowLock
+    } else {
+        LockFix::AdvisoryLock
+    }
+}

@@ -1,0 +1,197 @@
+//! Finds the Redis locks of one operation, and judges them.
+//!
+//! A *lock* is a key that the *holder* creates and removes, and without which its *rival* gets
+//! further. [`LockStudy::assess`] only reads the runs so far, and names the next one that it needs.
+//! A check that ends early, and one of saved runs, are thereby judged as a complete one is.
+
+pub(crate) mod detection;
+mod expiry;
+mod key_trace;
+mod release;
+pub(crate) mod stale_holder;
+
+use std::{collections::BTreeSet, time::Duration};
+
+use enum_map::EnumMap;
+use serde::{Deserialize, Serialize};
+
+use self::key_trace::KeyTrace;
+use crate::{
+    app::{
+        judge::{
+            baseline::Baseline,
+            harm::Harm,
+            outcome::{Run, UnhandledError},
+        },
+        model::{
+            ids::Role,
+            lock_watch::{KeyIndex, LockConditions},
+            plan::{Pause, Plan},
+            step::StepIndex,
+            verdict::LockFault,
+        },
+    },
+    engine::redis_command::KeyId,
+};
+
+/// The experiments on the locks of one operation of a pair.
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct LockStudy {
+    pub holder: Role,
+    /// The keys that may be locks.
+    pub keys: Vec<KeyId>,
+    /// Whether an earlier study has shown that they are locks, and has tested their release.
+    pub are_known: bool,
+    /// The first one is the serial run.
+    pub runs: Vec<TrialRun>,
+}
+
+#[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Trial {
+    pub plan: Plan,
+    pub conditions: LockConditions,
+    pub is_replay: bool,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct TrialRun {
+    pub trial: Trial,
+    /// The error says why it did not end.
+    pub run: Result<Run, String>,
+    /// Whether the serial runs that could explain its data have been made.
+    pub has_references: bool,
+}
+
+/// Why an experiment has no result.
+#[derive(Clone)]
+pub(crate) enum Obstacle {
+    MissingRun(Trial),
+    /// Serial runs may yet explain the run with this number.
+    MissingReferences(usize, Box<Run>),
+    FailedRun(String),
+    PauseMissed,
+    /// The operation no longer ends as it did during the search.
+    Unrepeatable,
+    /// The replay of a schedule did no harm.
+    Unrepeated,
+    /// The harm needs no expiry.
+    PlainRace,
+    /// The lock has no TTL, but may expire by a time in its value.
+    Timestamp,
+}
+
+/// What an experiment has shown.
+#[derive(Clone)]
+pub(crate) enum Observation {
+    Fault(Proof),
+    /// No stale holder did its work, but the data is not that of a serial run.
+    Leftover(Proof),
+    Holds(Safeguard),
+    /// There is no TTL to expire, or no refusal that could leak the lock.
+    Inapplicable,
+}
+
+/// What is known of why a lock has no fault.
+#[derive(Clone, Default)]
+pub(crate) struct Safeguard {
+    pub has_no_write: bool,
+    pub rejects_stale_write: bool,
+    /// Whether only the time of a real pause stops the stale holder.
+    pub needs_timeout: bool,
+    /// How a stale holder ended, if that was not handled.
+    pub error: Option<UnhandledError>,
+}
+
+#[derive(Clone)]
+pub(crate) struct Proof {
+    /// An index into [`LockStudy::runs`].
+    pub run: usize,
+    pub culprit: StepIndex,
+    /// The other steps that show it.
+    pub context: BTreeSet<StepIndex>,
+    /// What an expiry has done to the data.
+    pub harm: Option<Harm>,
+    /// Whether a pause as long as the TTL has shown it too.
+    pub is_real_time: bool,
+}
+
+pub(crate) struct Lock {
+    pub key: KeyId,
+    pub ttl: Option<Duration>,
+    /// Its step in the serial run. `None` while the key is not known to be a lock.
+    pub acquire: Option<StepIndex>,
+    pub results: EnumMap<LockFault, Result<Observation, Obstacle>>,
+}
+
+/// One pass over the runs of a study.
+struct Assessment<'a> {
+    study: &'a LockStudy,
+    baseline: &'a Baseline<'a>,
+    /// The run in which the holder comes first.
+    serial: KeyTrace<'a>,
+    /// How many of its steps are those of the holder and its jobs.
+    holder_steps: usize,
+    locks: BTreeSet<KeyIndex>,
+}
+
+impl LockStudy {
+    /// Keys that differ only in their ids count as one lock.
+    pub(crate) fn assess(&self, baseline: &Baseline<'_>) -> Vec<Lock> {
+        let assessment = match Assessment::detect(self, baseline) {
+            Ok(assessment) => assessment,
+            Err(obstacle) => {
+                let unknown = |key: &KeyId| Lock {
+                    key: key.clone(),
+                    ttl: None,
+                    acquire: None,
+                    results: EnumMap::from_fn(|_| Err(obstacle.clone())),
+                };
+                return self.keys.iter().map(unknown).collect();
+            }
+        };
+        let lock = |(key, acquire): (KeyIndex, usize)| Lock {
+            key: self.keys[key].clone(),
+            ttl: assessment.serial.ttl(key),
+            acquire: Some(assessment.serial.index(acquire)),
+            results: EnumMap::from_fn(|fault| match fault {
+                LockFault::LeaseExpired => assessment.expiry(key, acquire),
+                LockFault::LockLeak => Ok(assessment.leak(key)),
+                _ if self.are_known => Ok(Observation::Inapplicable),
+                LockFault::LateRelease => assessment.late_release(key, acquire),
+                LockFault::NoTtl => assessment.missing_ttl(key, acquire),
+            }),
+        };
+        let keys = assessment.transient_keys().into_iter();
+        keys.filter(|(key, _)| assessment.locks.contains(key)).map(lock).collect()
+    }
+
+    fn trial(&self, plan: Plan, expiring: BTreeSet<KeyIndex>) -> Trial {
+        let conditions = LockConditions { keys: self.keys.clone(), expiring, is_real_time: false };
+        Trial { plan, conditions, is_replay: false }
+    }
+
+    /// A run that has reached its first pause, if it has one.
+    fn run(&self, trial: &Trial) -> Result<KeyTrace<'_>, Obstacle> {
+        let number = self.runs.iter().position(|it| it.trial == *trial);
+        let number = number.ok_or_else(|| Obstacle::MissingRun(trial.clone()))?;
+        match &self.runs[number].run {
+            Ok(run) if run.reached == 0 && !run.is_complete() => Err(Obstacle::PauseMissed),
+            Ok(run) => Ok(KeyTrace { number, run }),
+            Err(reason) => Err(Obstacle::FailedRun(reason.clone())),
+        }
+    }
+}
+
+impl Assessment<'_> {
+    /// Pauses the holder before this step of the serial run, and perhaps the rival too.
+    fn trial(&self, step: usize, rival: Option<Pause>, expiring: BTreeSet<KeyIndex>) -> Trial {
+        let mut plan = self.serial.run.plan.with(self.serial.pause(step));
+        plan.pauses.extend(rival);
+        self.study.trial(plan, expiring)
+    }
+
+    /// The locks that a long pause before this step of the serial run would expire.
+    fn leases(&self, step: usize) -> BTreeSet<KeyIndex> {
+        self.locks.iter().copied().filter(|key| self.serial.before(step, *key).has_ttl()).collect()
+    }
+}

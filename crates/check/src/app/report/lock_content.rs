@@ -1,0 +1,136 @@
+//! Puts the section on Redis locks together.
+
+use std::collections::BTreeSet;
+
+use crate::{
+    app::{
+        judge::locks::Observation,
+        model::verdict::LockFault,
+        report::{
+            content::{
+                FindingContent,
+                locks::{CheckContent, LockContent, Status},
+            },
+            finding_content, lock_wording,
+        },
+        results::{
+            check_result::CheckResult,
+            lock_result::{LockCheck, LockSummary},
+        },
+    },
+    engine::text::list,
+};
+
+pub(super) const HEADING: &str = "Redis locks";
+
+pub(super) fn of(result: &CheckResult<'_>) -> Vec<LockContent> {
+    let content = |lock: &LockSummary| {
+        let checks =
+            Vec::from_iter(lock.checks.iter().filter_map(|(id, it)| check(result, id, it)));
+        let with_status =
+            |status| checks.iter().filter(|it| it.status == status).map(|it| it.id).collect();
+        LockContent {
+            key: lock_wording::key(&lock.key, result.project),
+            ttl_ms: lock.ttl.map(|ttl| ttl.as_millis() as u64),
+            source: lock.source.clone(),
+            faults: with_status(Status::Fault),
+            not_checked: with_status(Status::NotChecked),
+            checks,
+            is_confirmed: lock.is_confirmed,
+        }
+    };
+    let mut locks = Vec::from_iter(result.locks.iter().map(content));
+    locks.sort_by_key(|lock| lock.faults.is_empty());
+    locks
+}
+
+fn status(check: &LockCheck) -> Status {
+    match check.result {
+        Ok(Observation::Fault(_)) => Status::Fault,
+        Ok(Observation::Leftover(_)) => Status::Unclear,
+        Ok(Observation::Holds(_)) => Status::Ok,
+        Ok(Observation::Inapplicable) => Status::NotApplicable,
+        Err(_) => Status::NotChecked,
+    }
+}
+
+fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Option<CheckContent> {
+    let (project, worst) = (result.project, checks.first()?);
+    let pair = &result.pairs[worst.pair].baseline.operations;
+    let finding = worst.finding.as_ref().map(|finding| finding_content::finding(finding, pair));
+    let difference = finding.as_ref().and_then(|it| Some(it.differences.first()?.summary.clone()));
+    let mut text = match &worst.result {
+        Ok(Observation::Fault(_)) => {
+            let FindingContent { summary, lock_remark, .. } = finding.as_ref()?;
+            let remark = lock_remark.iter().map(|it| format!(" {it}"));
+            format!("{}.{}", lock_wording::capitalized(summary), String::from_iter(remark))
+        }
+        Ok(Observation::Leftover(_)) => lock_wording::leftover(&difference?),
+        Ok(Observation::Holds(safeguard)) => lock_wording::safeguard(id, safeguard, project),
+        Ok(Observation::Inapplicable) => lock_wording::inapplicable(id).to_owned(),
+        Err(obstacle) => lock_wording::obstacle(obstacle, project),
+    };
+    let alike = checks.iter().filter(|check| status(check) == status(worst));
+    let operations = BTreeSet::from_iter(alike.filter_map(|check| check.operation.clone()));
+    if project.operations().len() > 1 && (finding.is_some() || worst.result.is_err()) {
+        let names = match pair.has_one_operation() {
+            true => list(operations.iter().cloned().collect()),
+            false => pair.name(),
+        };
+        text = format!("In {names}: {text}");
+    }
+    let fix = finding.as_ref().and_then(|it| it.fix.as_ref()).filter(|_| worst.is_fault());
+    let culprit = finding.as_ref().and_then(FindingContent::culprit);
+    Some(CheckContent {
+        id,
+        status: status(worst),
+        operations,
+        text,
+        source: culprit.map(|line| line.source.clone()).unwrap_or_default(),
+        fix: fix.map(|fix| fix.text.clone()),
+        is_required: project.required.contains(&id),
+        finding,
+    })
+}
+
+/// The faults that are no findings.
+fn tolerated(locks: &[LockContent]) -> Vec<String> {
+    let checks = locks.iter().flat_map(|lock| &lock.checks);
+    let faults = checks.filter(|it| it.status == Status::Fault && !it.is_required);
+    BTreeSet::from_iter(faults.map(|it| it.id)).iter().map(LockFault::to_string).collect()
+}
+
+/// The clause that the first line of a pass needs.
+pub(super) fn caveat(locks: &[LockContent]) -> Option<String> {
+    let faults = tolerated(locks);
+    let subject = match locks.iter().filter(|lock| !lock.faults.is_empty()).count() {
+        1 if faults.len() == 1 => "a Redis lock has a fault",
+        1 => "a Redis lock has faults",
+        _ => "Redis locks have faults",
+    };
+    (!faults.is_empty()).then(|| format!("{subject} ({})", faults.join(", ")))
+}
+
+/// How to make the faults fail the check.
+pub(super) fn hint(locks: &[LockContent]) -> Option<String> {
+    let faults = tolerated(locks).join(",");
+    let guide = lock_wording::GUIDE;
+    (!faults.is_empty()).then(|| {
+        format!("To fail the check on this, pass `--require {faults}`. See Locklab's {guide}.")
+    })
+}
+
+/// Why `--require` has no verdict. An accepted fault does not stand for another operation.
+pub(super) fn unchecked_requirement(result: &CheckResult<'_>) -> Option<String> {
+    let project = result.project;
+    result.locks.iter().find_map(|lock| {
+        project.required.iter().find_map(|fault| {
+            let obstacle = lock.checks[*fault].iter().find_map(|it| it.result.as_ref().err())?;
+            Some(format!(
+                "`{fault}` is required, but was not checked for the Redis key {}. {}",
+                lock_wording::key(&lock.key, project),
+                lock_wording::obstacle(obstacle, project)
+            ))
+        })
+    })
+}

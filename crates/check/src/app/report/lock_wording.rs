@@ -1,0 +1,186 @@
+//! The sentences about Redis locks.
+
+use crate::{
+    app::{
+        diagnosis::lock_faults::{LockDiagnosis, LockFix},
+        judge::locks::{Obstacle, Safeguard},
+        model::{encoding, statement::dialect::Dialect, verdict::LockFault},
+        project::settings::Project,
+        results::finding::Finding,
+    },
+    engine::{
+        flags::{seconds, shell_words},
+        redis_command::KeyId,
+    },
+};
+
+pub(super) const GUIDE: &str = "docs/check-app-locks.md";
+
+pub(super) fn key((_, key): &KeyId, project: &Project) -> String {
+    project.secrets.mask_output(&encoding::text(key))
+}
+
+pub(super) fn capitalized(text: &str) -> String {
+    let mut characters = text.chars();
+    characters
+        .next()
+        .map(|first| first.to_ascii_uppercase())
+        .into_iter()
+        .chain(characters)
+        .collect()
+}
+
+/// The name of a fault, and what happened. `difference` is the gravest one in the data.
+pub(super) fn fault(
+    Finding { run, harm, .. }: &Finding,
+    lock: &LockDiagnosis,
+    difference: Option<String>,
+    project: &Project,
+) -> (&'static str, String) {
+    let key = key(&lock.key, project);
+    match lock.fault {
+        LockFault::LeaseExpired => {
+            let result = difference.unwrap_or_else(|| match run.outcome.violation {
+                Some(_) => "a query of --invariant returns rows".to_owned(),
+                None if harm.serial_successes.len() < 2 => {
+                    "both do the work, though the second should be refused".to_owned()
+                }
+                None => "the data matches no serial run".to_owned(),
+            });
+            (
+                "Expired lock",
+                format!(
+                    "if the holder pauses until {key} expires, another client gets in: {result}"
+                ),
+            )
+        }
+        LockFault::LateRelease if lock.has_expired => (
+            "Late release",
+            format!("after {key} has expired, its old holder deletes the lock of the next one"),
+        ),
+        LockFault::LateRelease => (
+            "Late release",
+            format!("a client that did not get {key} deletes it while another one holds it"),
+        ),
+        LockFault::NoTtl => (
+            "No TTL",
+            format!(
+                "this step leaves {key} without a TTL, so it never expires if the holder crashes there"
+            ),
+        ),
+        LockFault::LockLeak => {
+            let client = if run.outcome.refusals.is_empty() {
+                "a second client"
+            } else {
+                "a refused client"
+            };
+            (
+                "Lock leak",
+                format!(
+                    "{client} acquires {key} and ends without releasing it, unlike the first one"
+                ),
+            )
+        }
+    }
+}
+
+/// What the runs cannot tell about a fault.
+pub(super) fn remark(lock: &LockDiagnosis, project: &Project) -> Option<String> {
+    match lock.fault {
+        LockFault::LeaseExpired if lock.is_real_time => {
+            Some("A real pause as long as the TTL confirmed it.".to_owned())
+        }
+        LockFault::LeaseExpired => Some(
+            "The expiry was forced, so a timeout shorter than the TTL could not fire.".to_owned(),
+        ),
+        LockFault::LockLeak => {
+            let pattern = glob::Pattern::escape(&key(&lock.key, project)) + "*";
+            Some(format!(
+                "If that is a deliberate delay, pass --ignore {}.",
+                shell_words(&[pattern.into()])
+            ))
+        }
+        LockFault::LateRelease | LockFault::NoTtl => None,
+    }
+}
+
+pub(super) fn fix(fix: LockFix, dialect: Dialect) -> &'static str {
+    match fix {
+        LockFix::RowLock => "Read the row with `FOR UPDATE`, in one transaction with the writes.",
+        LockFix::AdvisoryLock if dialect == Dialect::Postgres => {
+            "Read and write in one transaction that first calls `pg_advisory_xact_lock`, which has no TTL."
+        }
+        LockFix::AdvisoryLock => {
+            "Hold `GET_LOCK`, which has no TTL, from before the first read until after the commit."
+        }
+        LockFix::OwnerScript => {
+            "Make all writes in one Lua script that first checks that the lock still has this holder's token."
+        }
+        LockFix::ClaimBeforeCall => {
+            "Record the work first, with a conditional write that only one client can win, and make the call only if it won."
+        }
+        LockFix::ReleaseByToken => {
+            "Store a random token per acquire, and compare and delete it in one Lua script."
+        }
+        LockFix::TtlWithAcquire => {
+            "Set the TTL in the command that writes the key: `SET key token NX PX ttl`."
+        }
+        LockFix::ReleaseAlways => {
+            "Release the lock on every path after the acquire, as in a `finally` block."
+        }
+    }
+}
+
+pub(super) fn leftover(difference: &str) -> String {
+    format!(
+        "If it expires, the data differs from a serial run: {difference}. No run can tell whether that is harmless, as an audit row or a cache would be."
+    )
+}
+
+pub(super) fn safeguard(fault: LockFault, safeguard: &Safeguard, project: &Project) -> String {
+    let sentence = match fault {
+        LockFault::LateRelease => "A late release leaves the next holder's lock alone.",
+        LockFault::NoTtl => "It has a TTL after every step.",
+        LockFault::LockLeak => "A refused client releases it.",
+        LockFault::LeaseExpired => match safeguard {
+            Safeguard { has_no_write: true, .. } => "Its holder writes nothing that is compared.",
+            Safeguard { needs_timeout: true, .. } => {
+                "A forced expiry harms the data, but in a real pause, a timeout stops the holder first."
+            }
+            Safeguard { rejects_stale_write: false, .. } => {
+                "If it expires, the compared data stays right."
+            }
+            _ if project.db.is_sql() => "If it expires, the database stops the stale holder.",
+            _ => "If it expires, Redis rejects the stale holder's write.",
+        },
+    };
+    let error = safeguard.error.iter().map(|error| format!(" That holder may end with {error}."));
+    sentence.to_owned() + &String::from_iter(error)
+}
+
+pub(super) fn inapplicable(fault: LockFault) -> &'static str {
+    match fault {
+        LockFault::LockLeak => {
+            "No client was refused while it held the lock. To test that, seed the last unit."
+        }
+        _ => "It never expires.",
+    }
+}
+
+pub(super) fn obstacle(obstacle: &Obstacle, project: &Project) -> String {
+    match obstacle {
+        Obstacle::MissingRun(_) | Obstacle::MissingReferences(..) => {
+            let advice = if project.required.is_empty() { "--require allows more" } else { "Select fewer operations with --only" };
+            format!("The {} for locks were up. {advice}.", seconds(project.lock_time()))
+        }
+        Obstacle::FailedRun(reason) => {
+            let reason = project.secrets.mask_message(reason);
+            capitalized(reason.lines().next().unwrap_or_default().trim_end_matches('.')) + "."
+        }
+        Obstacle::PauseMissed => "A pause was not reached, because the statements differ between runs.".to_owned(),
+        Obstacle::Unrepeatable => "The operation has stopped working, as after a rate limit or an expired session.".to_owned(),
+        Obstacle::Unrepeated => "An expiry harmed the data once, but not in its replay.".to_owned(),
+        Obstacle::PlainRace => "The data is wrong even if it does not expire. Fix that race first.".to_owned(),
+        Obstacle::Timestamp => "Its value has a time, which may serve as its TTL. Test that with `locklab check --ttl`.".to_owned(),
+    }
+}

@@ -1,0 +1,157 @@
+//! What the studies of all pairs have shown about each Redis lock.
+
+use std::{collections::BTreeMap, time::Duration};
+
+use enum_map::EnumMap;
+use serde::{Deserialize, Serialize};
+
+use crate::{
+    app::{
+        diagnosis::{lock_faults, source_files::SourceLine, source_lines::SourceLines},
+        judge::{
+            baseline::Baseline,
+            harm::Harm,
+            locks::{LockStudy, Observation, Obstacle, Proof},
+        },
+        model::{
+            redis_key::lock_name,
+            verdict::{LockFault, Severity},
+        },
+        project::accepted::Fingerprint,
+        results::finding::{Finding, FollowUp},
+    },
+    engine::redis_command::KeyId,
+};
+
+pub(crate) struct LockResult<'a> {
+    /// A copy, so that further serial runs cannot change the gaps of the pair.
+    pub baseline: Baseline<'a>,
+    pub evidence: LockEvidence,
+}
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(crate) struct LockEvidence {
+    pub study: LockStudy,
+    /// By the number of the run.
+    pub sources: BTreeMap<usize, SourceLines>,
+    /// Why runs are missing, unless the time was up or the check was interrupted.
+    pub failure: Option<String>,
+}
+
+/// One lock, in every operation that takes it.
+pub(crate) struct LockSummary {
+    pub key: KeyId,
+    pub ttl: Option<Duration>,
+    /// Whether runs have shown that the key is a lock.
+    pub is_confirmed: bool,
+    /// The line of its acquire.
+    pub source: Vec<SourceLine>,
+    /// Those of each study, the worst first.
+    pub checks: EnumMap<LockFault, Vec<LockCheck>>,
+}
+
+/// The result of one experiment in one study.
+pub(crate) struct LockCheck {
+    /// The index of its pair, and the name of the holder.
+    pub pair: usize,
+    pub operation: Option<String>,
+    pub result: Result<Observation, Obstacle>,
+    /// Shows a fault or a leftover.
+    pub finding: Option<Finding>,
+}
+
+impl LockCheck {
+    pub(crate) fn is_fault(&self) -> bool {
+        matches!(self.result, Ok(Observation::Fault(_)))
+    }
+
+    fn rank(&self) -> u8 {
+        match &self.result {
+            Ok(Observation::Fault(_)) => 0,
+            Err(_) => 1,
+            Ok(Observation::Leftover(_)) => 2,
+            Ok(Observation::Holds(safeguard)) => 3 + u8::from(safeguard.has_no_write),
+            Ok(Observation::Inapplicable) => 5,
+        }
+    }
+}
+
+impl LockResult<'_> {
+    /// Adds its locks to those of the earlier studies.
+    pub(crate) fn summarize(&self, pair: usize, summaries: &mut Vec<LockSummary>) {
+        let LockEvidence { study, sources, failure } = &self.evidence;
+        for lock in study.assess(&self.baseline) {
+            let known = summaries.iter().position(|it| lock_name(&it.key) == lock_name(&lock.key));
+            let index = match known {
+                Some(index) => index,
+                None if lock.acquire.is_none() && !self.may_delete(&lock.key) => continue,
+                None => {
+                    summaries.push(LockSummary {
+                        key: lock.key.clone(),
+                        ttl: None,
+                        is_confirmed: false,
+                        source: Vec::new(),
+                        checks: EnumMap::default(),
+                    });
+                    summaries.len() - 1
+                }
+            };
+            let summary = &mut summaries[index];
+            if let Some(acquire) = lock.acquire.filter(|_| !summary.is_confirmed) {
+                summary.is_confirmed = true;
+                summary.ttl = lock.ttl;
+                let serial = study.runs[0].run.as_ref().ok().zip(sources.get(&0));
+                summary.source.extend(serial.iter().flat_map(|(run, it)| it.of(run, acquire)));
+            }
+            for (fault, mut result) in lock.results {
+                if let (
+                    Err(Obstacle::MissingRun(_) | Obstacle::MissingReferences(..)),
+                    Some(reason),
+                ) = (&result, failure)
+                {
+                    result = Err(Obstacle::FailedRun(reason.clone()));
+                }
+                if study.are_known && matches!(fault, LockFault::LateRelease | LockFault::NoTtl) {
+                    continue;
+                }
+                let finding = match &result {
+                    Ok(Observation::Fault(proof) | Observation::Leftover(proof)) => {
+                        self.finding(&lock.key, fault, proof)
+                    }
+                    _ => None,
+                };
+                let operation = self.baseline.operations.get(study.holder).name.clone();
+                summary.checks[fault].push(LockCheck { pair, operation, result, finding });
+                summary.checks[fault].sort_by_key(LockCheck::rank);
+            }
+        }
+    }
+
+    fn may_delete(&self, (_, key): &KeyId) -> bool {
+        let steps = &self.baseline.starting_with(self.evidence.study.holder).steps;
+        steps.iter().any(|it| it.statement.keys.contains(key) && it.statement.may_delete_key())
+    }
+
+    fn finding(&self, key: &KeyId, fault: LockFault, proof: &Proof) -> Option<Finding> {
+        let run = self.evidence.study.runs[proof.run].run.clone().ok()?;
+        let (diagnosis, lock) = lock_faults::diagnose(key, fault, proof, &run);
+        let harm = proof.harm.clone().unwrap_or_else(|| Harm {
+            verdict: fault.into(),
+            differences: Vec::new(),
+            nearest: run.plan.prefix(0),
+            serial_successes: run.outcome.succeeded.clone(),
+        });
+        let sources = self.evidence.sources.get(&proof.run).cloned().unwrap_or_default();
+        Some(Finding {
+            harm: Harm { verdict: fault.into(), ..harm },
+            severity: Severity::Failure,
+            run,
+            schedule_number: 0,
+            diagnosis,
+            fingerprint: Fingerprint::of_lock(self.baseline.operations.routes(), fault, key),
+            victim: None,
+            follow_up: FollowUp { sources, ..FollowUp::default() },
+            lock: Some(lock),
+        })
+    }
+}
