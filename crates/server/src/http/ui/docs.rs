@@ -85,6 +85,7 @@ topics! {
         "check-app.md": "Find the race in your own checkout, with its source line, and fix it.",
         "check-app-recording.md": "Take the requests from a browser or from end-to-end tests.",
         "check-app-services.md": "Check an application on Redis, with workers, or with a mock service.",
+        "check-app-locks.md": "Test whether your data survives the expiry of your Redis lock.",
         "check-app-files.md": "Restore the folders that your application writes.",
         "check-app-operations.md": "Check scripts, retries and crashes without a recording.",
         "check-app-findings.md": "Causes, verified fixes, source lines and refusals.",
