@@ -118,6 +118,7 @@ install-examples:
 	@scripts/pypi aioredlock aioredlock==0.7.3
 	@scripts/pypi dramatiq dramatiq==2.2.1
 	@scripts/pypi huey huey==3.5.5
+	@scripts/pypi flask.app Flask==3.1.3
 	@scripts/pypi fastapi fastapi==0.169.1
 	@scripts/pypi uvicorn uvicorn==0.58.0
 	@scripts/pypi gunicorn gunicorn==23.0.0

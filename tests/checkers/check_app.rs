@@ -15,6 +15,7 @@ mod init;
 #[cfg(target_os = "linux")]
 mod isolation;
 mod lab;
+mod locks;
 mod messages;
 mod pairs;
 mod project_file;

@@ -8,7 +8,7 @@ use serde_json::Value;
 
 use crate::support::{
     binary::list,
-    check_app_command::{report, shell, verdict},
+    check_app_command::{lock_faults, report, shell, verdict},
     repository,
 };
 
@@ -56,8 +56,15 @@ async fn mismatch(case: &Case) -> Option<String> {
         None if case.verdict == "inconclusive" => code == 2 && verdict(&report) == "inconclusive",
         None => code == 1 && verdict(&report) == case.verdict,
     };
-    (!is_right || !has_source_line(&case.name, &report))
+    (!is_right || !has_source_line(&case.name, &report) || !has_lock_faults(&case.name, &report))
         .then(|| format!("{}: expected {}, got {report}", case.name, case.verdict))
+}
+
+/// Whether a case of `locks/faults.tsv` has the faults in its column `reported`.
+fn has_lock_faults(name: &str, report: &Value) -> bool {
+    let table = repository::read("tests/check-app/locks/faults.tsv");
+    let mut rows = table.lines().map(|row| Vec::from_iter(row.split('\t')));
+    rows.find(|row| row[0] == name).is_none_or(|row| row[2] == lock_faults(report))
 }
 
 /// Whether an ORM's lost update has the line of its read, and then that of its write.

@@ -1,13 +1,26 @@
-//! The lab is the ground truth: `check-app` fails the strategies that oversell, and no others.
+//! The lab is the ground truth: `check-app` fails the strategies that oversell, and no others. It
+//! also finds the faults that their Redis locks are known to have.
 
 use futures_util::future::join_all;
 
 use crate::support::{
-    check_app_command::{check_app, report, run, shell, verdict},
+    binary::list,
+    check_app_command::{check_app, lock_faults, report, run, shell, verdict},
     repository,
 };
 
-async fn assert_verdict(lock: &str, stock: u32, expected: &str) {
+fn known_faults(lock: &str) -> &'static str {
+    match lock {
+        "naive" => "lease-expired,late-release,no-ttl",
+        "safe" | "watchdog" => "lease-expired",
+        "fenced" | "layered" => "-",
+        _ => "no lock",
+    }
+}
+
+/// `query` is a strategy, and any further parameters of the purchase.
+async fn assert_verdict(query: &str, stock: u32, expected: &str) {
+    let lock = query.split('&').next().unwrap();
     let (flags, variable) = match lock.split('-').next().unwrap() {
         "postgres" | "layered" => (r#"--setup 'psql -c ""'"#, "POSTGRES_URL=$DATABASE_URL"),
         "mysql" => (r#"--db mysql --setup 'mariadb -u locklab -e ""'"#, "MYSQL_URL=$DATABASE_URL"),
@@ -15,10 +28,18 @@ async fn assert_verdict(lock: &str, stock: u32, expected: &str) {
     };
     let serve = format!("{variable} locklab serve --listen 127.0.0.1:$PORT --history 0");
     let reset = format!(r#"curl -fsX POST "$APP_URL/reset?lock={lock}&stock={stock}""#);
-    let purchase = format!(r#"curl -fs "$APP_URL/purchase?lock={lock}""#);
+    let purchase = format!(r#"curl -fs "$APP_URL/purchase?lock={query}""#);
     let flags = format!("--json {flags} --record --only 'GET /purchase' --serve '{serve}'");
     let (_, report) = report(check_app(&format!("{flags} -- sh -c '{reset} && {purchase}'"))).await;
-    assert_eq!(verdict(&report), expected, "{lock} with {stock} in stock: {report:#}");
+    let is_checked = list(&report, "locks")
+        .iter()
+        .flat_map(|lock| list(lock, "checks"))
+        .all(|check| check["status"] != "not-checked" && check["status"] != "unclear");
+    assert_eq!(
+        (verdict(&report), &*lock_faults(&report), is_checked),
+        (expected, known_faults(lock), true),
+        "{query} with {stock} in stock: {report:#}"
+    );
 }
 
 async fn assert_verdicts(locks: &[&str], expected: &str) {
@@ -47,7 +68,7 @@ async fn a_purchase_without_a_distributed_lock_fails() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_the_strategies_of_redis_pass() {
-    assert_verdicts(&["safe", "fenced", "optimistic", "atomic"], "ok").await;
+    assert_verdicts(&["naive", "safe", "watchdog", "fenced", "optimistic", "atomic"], "ok").await;
 }
 
 #[tokio::test]
@@ -57,4 +78,24 @@ async fn exhaustive_the_strategies_of_sql_pass() {
     let postgres = ["postgres-row", "postgres-advisory", "postgres-optimistic", "postgres-atomic"];
     let mysql = ["mysql-row", "mysql-lock", "mysql-optimistic", "mysql-atomic"];
     assert_verdicts(&[&postgres[..], &mysql, &["layered"]].concat(), "ok").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn exhaustive_a_short_ttl_does_not_fail_a_store_that_stops_stale_holders() {
+    let waiting = "fenced&ttl=300ms&retry=fixed&max_retries=100";
+    assert_verdicts(&["fenced&ttl=300ms", waiting, "layered&ttl=300ms"], "ok").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_example_of_the_manual_has_the_faults_of_its_table() {
+    let page = repository::read("docs/check-app-locks.md");
+    let (command, _) = page.split_once("```sh\n").unwrap().1.split_once("```").unwrap();
+    let (code, output) = run(shell(command)).await;
+    let faults = known_faults("naive").replace(',', ", ");
+    assert!(code == 0 && output.contains(&format!("has faults ({faults})")), "{output}");
+    assert!(page.replace('`', "").contains(&format!("| naive | {faults} |")));
 }

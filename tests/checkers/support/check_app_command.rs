@@ -51,3 +51,14 @@ pub fn verdict(report: &Value) -> &str {
         _ => "inconclusive",
     }
 }
+
+/// The faults of the Redis locks with commas between them, or else `-` or `no lock`.
+pub fn lock_faults(report: &Value) -> String {
+    let locks = list(report, "locks");
+    let ids = locks.iter().flat_map(|lock| list(lock, "faults")).filter_map(Value::as_str);
+    match Vec::from_iter(ids).join(",") {
+        _ if locks.is_empty() => "no lock".to_owned(),
+        ids if ids.is_empty() => "-".to_owned(),
+        ids => ids,
+    }
+}

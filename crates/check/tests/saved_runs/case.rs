@@ -56,6 +56,11 @@ pub fn all() -> Vec<Case> {
 }
 
 impl Case {
+    /// Whether its truth is in `locks/faults.tsv`.
+    pub fn is_of_lock(&self) -> bool {
+        self.name.starts_with("lock-")
+    }
+
     pub fn runs(&self) -> Value {
         let path = format!("{PROGRAMS}/runs/{}.yaml", self.name);
         let text = match fs::File::open(format!("{path}.gz")) {

@@ -7,6 +7,7 @@ mod accuracy;
 mod advice;
 mod case;
 mod claims;
+mod locks;
 
 use std::{collections::BTreeSet, env, fs, panic, path::Path};
 
@@ -25,6 +26,9 @@ fn assert_case(case: &Case) -> Report {
     assert_eq!(report.verdict(), *verdict, "{name}:\n{}", report.text);
     report.items("findings").for_each(|finding| claims::assert_supported(name, finding));
     advice::assert_fits(name, &report);
+    if case.is_of_lock() {
+        locks::assert_faults(case, &runs, &report);
+    }
 
     let anomalies = report.members("findings", "anomaly").join(", ");
     let mut snapshot = format!("verdict: {verdict}\nanomalies: [{anomalies}]\n\n{}", report.text);
@@ -101,6 +105,8 @@ fn every_case_has_its_verdict_and_its_snapshot() {
     assert_eq!(failed, [""; 0], "see \"Reviewing a changed snapshot\" in CONTRIBUTING.md");
     if reports.len() == cases.len() {
         assert_every_id_occurs(&reports);
+        locks::assert_each_fix_is_followed(&reports);
+        reports.retain(|(case, _)| !case.is_of_lock());
         advice::assert_each_kind_is_followed(&reports);
         accuracy::assert_published(&reports);
         accuracy::assert_gaps_are_rare(&reports);

@@ -1,0 +1,60 @@
+//! The experiments on Redis locks change no other result. The cases `lock-*` have their faults.
+
+use std::fs;
+
+use futures_util::future::join_all;
+
+use crate::support::{
+    binary::list,
+    check_app_command::{check_app, lock_faults, report, run},
+};
+
+fn shop(flags: &str, variant: &str) -> std::process::Command {
+    check_app(&format!("--db redis {flags} -- python locks/redis_shop.py {variant}"))
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_fault_changes_no_exit_code_without_require() {
+    let checks = ["--strict", "--jobs 2", "--shard 1/2", "--shard 2/2"].map(async |flag| {
+        let (code, report) = report(shop(&format!("--json {flag}"), "unguarded")).await;
+        let result = (code, list(&report, "findings").len(), lock_faults(&report));
+        assert_eq!(result, (0, 0, "lease-expired".to_owned()), "{flag}: {report:#}");
+    });
+    join_all(checks).await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn only_a_required_fault_is_in_junit() {
+    let file = tempfile::NamedTempFile::new().unwrap();
+    for (flag, expected) in [("", 0), ("--require no-ttl", 1)] {
+        let flags = format!("--budget 1 --junit {} {flag}", file.path().display());
+        let (code, output) = run(shop(&flags, "no_ttl")).await;
+        let junit = fs::read_to_string(file.path()).unwrap();
+        assert_eq!((code, junit.contains("no-ttl")), (expected, expected == 1), "{output}{junit}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn an_experiment_that_hangs_is_not_checked() {
+    for (flag, expected) in [("", 0), ("--require lease-expired", 2)] {
+        let flags = format!("--json --budget 1 --patience 15s {flag}");
+        let (code, report) = report(shop(&flags, "hang")).await;
+        assert_eq!(code, expected, "{report:#}");
+        assert_eq!(report["locks"][0]["not_checked"][0], "lease-expired", "{report:#}");
+    }
+}
+
+#[tokio::test]
+async fn an_unknown_fault_gets_the_valid_ones() {
+    let (code, output) = run(shop("--require ttl", "no_ttl")).await;
+    assert!(
+        code == 64 && output.contains("lease-expired, late-release, no-ttl, lock-leak"),
+        "{output}"
+    );
+}
