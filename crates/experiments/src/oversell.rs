@@ -50,7 +50,7 @@ pub async fn run(context: &RunContext, args: &OversellArgs) -> Result<Report, Sc
     let mut report = context.run_per_strategy(settings, &locks, show).await?;
     if let Some(path) = &args.output {
         let name = path.file_name().unwrap_or_default().to_string_lossy();
-        // The names of the files are those of the PHP lab.
+        // Users' scripts rely on these file names.
         output::write_runs(&mut report, |run, run_prefix| match locks.len() {
             1 => path.with_file_name(format!("{run_prefix}{name}")),
             _ => path.with_file_name(format!("{}_{run_prefix}{name}", run.strategy)),
@@ -138,7 +138,7 @@ async fn sell(
     (part, runs)
 }
 
-/// Writes the result of each purchase to standard error, as the PHP lab did.
+/// Writes the result of each purchase to standard error.
 fn print_entries(entries: &[RunEntry], names: &BuyerNames) {
     let mut named: Vec<(&String, &RunEntry)> =
         entries.iter().filter_map(|entry| Some((names.get(&entry.order_id)?, entry))).collect();

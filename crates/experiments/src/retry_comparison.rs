@@ -19,9 +19,9 @@ use locklab_report::{
 };
 use locklab_shop::measure::sample;
 
-/// The first delay before a retry, as in the PHP lab.
+/// The first delay before a retry.
 const BASE: Duration = Duration::from_millis(100);
-/// The longest delay before a retry, as in the PHP lab.
+/// The longest delay before a retry.
 const CAP: Duration = Duration::from_secs(5);
 /// The time allowed for all attempts of a buyer, excluding the delays between them.
 const ATTEMPTS_ALLOWANCE: Duration = Duration::from_secs(45);

@@ -1,5 +1,4 @@
-//! `locklab run-all`: runs all simulations of the PHP lab, in its order and with its parameters,
-//! which are also the defaults of the flags.
+//! `locklab run-all`: runs the scenarios `oversell`, `deadlock`, `crash` and `retry`, in one report.
 
 use super::{
     RunContext, ScenarioError, crash, deadlock, harness::output, oversell, retry_comparison,
@@ -13,12 +12,12 @@ pub async fn run(config: &Config, args: &RunAllArgs) -> Result<Report, ScenarioE
     }
     let mut all = Report { seed: Some(args.run.seed), ..Report::new("run-all") };
     let processes = format!("--processes={}", args.processes);
-    // The PHP lab only showed the numbers here.
+    // Show only the totals, not each purchase.
     let race = ["--lock=none,naive,safe", "--expect=listed", "--quiet", &processes];
     let context = &RunContext { config: config.clone(), host: None };
     let mut sold = oversell::run(context, &args.with(&race)?).await?;
     if let Some(folder) = &args.output {
-        // The names of the files are those of the PHP lab.
+        // Users' scripts rely on these file names.
         output::write_runs(&mut sold, |run, which| {
             folder.join(format!("{which}oversell_{}.json", run.strategy))
         });

@@ -1,7 +1,7 @@
 //! Reads hold times from a list, a table or JSON lines. Ambiguous input is rejected with its line
 //! and a fix: a misread file would give a plausible, wrong TTL.
 //!
-//! This is a package of its own so that `make run` optimizes it, unlike the command that uses it.
+//! This is a separate package so that `make binary` optimizes it, unlike the command that uses it.
 
 mod column;
 mod encoding;

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::{Host, Report, Run};
 use locklab_shop::backends::version::ServerVersion;
 
-/// One run in the PHP lab's export format, with its provenance.
+/// One run in the export format, with its provenance.
 #[derive(Debug, Serialize)]
 pub struct Export<'a> {
     scenario: &'static str,
@@ -49,7 +49,7 @@ mod tests {
         Run::new("none", &tally, json!({ "ok": false }), Vec::new())
     }
 
-    /// A single run has its fields at the top level, as in the PHP lab. Several runs are a list.
+    /// A single run has its fields at the top level. Several runs are a list.
     #[test]
     fn a_single_run_is_told_at_the_top_as_well() {
         let report = |runs| Report { runs: Runs(runs), ..Report::new("oversell") };

@@ -9,10 +9,10 @@ use locklab_shop::{
     strategy::StrategyId,
 };
 
-/// One purchase of a race. The first seven fields are those of the PHP lab's export.
+/// One purchase of a race. Users' scripts read these fields from the export.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct RunEntry {
-    /// The buyer's name in the PHP lab's format: `proc_0`.
+    /// The buyer's name, such as `proc_0`.
     pub process_id: String,
     /// Whether the lock was granted; true for strategies that need no lock.
     pub lock_acquired: bool,

@@ -1,4 +1,4 @@
-//! The data of one run of a race: a superset of the PHP lab's export.
+//! The data of one run of a race, as it is exported.
 
 use serde::{Serialize, Serializer};
 use serde_json::Value;
@@ -110,7 +110,7 @@ pub fn numbers(tally: &Tally, ok: bool) -> String {
 }
 
 /// Writes all runs as `runs`. A single run also has its fields at the top level, for programs that
-/// read the PHP lab's export.
+/// expect one run per file.
 impl Serialize for Runs {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         #[derive(Serialize)]

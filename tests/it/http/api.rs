@@ -12,7 +12,7 @@ use tokio::{io::AsyncWriteExt, net::TcpStream};
 
 use crate::support::{backends::Backends, locklab_server::Server, polling::until};
 
-/// The PHP lab's requests and replies, to the letter.
+/// The requests and replies that existing clients rely on, to the letter.
 #[tokio::test]
 async fn api_is_compatible_with_the_php_lab() {
     let server = Server::start(&[]);
@@ -62,7 +62,7 @@ async fn purchase_response_has_all_members() {
     assert_eq!(stock, expected);
 }
 
-/// The query wins over the body, and both know the names of the PHP lab.
+/// The query wins over the body, and both accept the parameters' aliases.
 #[tokio::test]
 async fn query_parameters_override_the_body() {
     let server = Server::start(&[]);

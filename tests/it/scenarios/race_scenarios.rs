@@ -1,4 +1,4 @@
-//! The simulations of the PHP lab and their negative controls, as a user runs them.
+//! The race scenarios and their negative controls, as a user runs them.
 
 use std::{
     collections::BTreeSet,
@@ -98,7 +98,7 @@ async fn expectation_decides_the_exit_code() {
     }
 }
 
-/// The fields that scripts of the PHP lab read, from the last one's export.
+/// The fields that users' scripts read, from the last one's export.
 #[tokio::test]
 async fn the_export_keeps_the_fields_of_the_php_lab() {
     let folder = tempfile::tempdir().unwrap();
@@ -140,7 +140,7 @@ async fn scenario_does_not_touch_the_default_product() {
     assert!(!sold.is_empty() && are_own, "{sold:?}");
 }
 
-/// Several strategies or runs go into files of their own, named as the PHP lab named them.
+/// Several strategies or runs go into files of their own, with stable names.
 #[tokio::test]
 async fn several_exports_get_separate_files() {
     let folder = tempfile::tempdir().unwrap();
@@ -402,7 +402,7 @@ async fn fifo_run_proves_nothing_about_the_lock() {
     assert_eq!(report(&few).await.0, 2);
 }
 
-/// All of it, as the PHP lab did: its controls are caught, its safe lock holds.
+/// All scenarios of `run-all`: its controls are caught, its safe lock holds.
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]

@@ -28,7 +28,7 @@ use locklab_shop::{
     strategy::{Family, StrategyId},
 };
 
-/// Units on sale when the holder is killed, as in the PHP lab.
+/// Units on sale when the holder is killed.
 const UNITS: u64 = 5;
 /// The next buyer's retry delay.
 const BASE: Duration = Duration::from_millis(10);

@@ -240,7 +240,7 @@ pub fn check_output(path: &Path) -> Result<(), ScenarioError> {
     written.map(drop).map_err(|error| invalid_path("--output", path, &error))
 }
 
-/// Writes each run to a file, as the PHP lab did. `path` maps a run and a prefix to its file; the
+/// Writes each run to a file. `path` maps a run and a prefix to its file; the
 /// prefix is empty if each strategy has one run. A write error is only noted in the report, so that
 /// the report is not lost too.
 pub fn write_runs(report: &mut Report, path: impl Fn(&Run, String) -> PathBuf) {

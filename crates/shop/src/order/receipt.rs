@@ -173,7 +173,7 @@ impl Receipt {
     }
 
     /// Why nothing was sold, as a message for clients. The texts for `sold_out` and `busy` are
-    /// those of the PHP lab, whose clients expect them.
+    /// stable, because clients match on them.
     #[must_use]
     pub fn error(&self) -> Option<String> {
         match self.outcome {

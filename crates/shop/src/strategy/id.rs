@@ -31,7 +31,7 @@ pub enum StrategyId {
     None,
     Mutex,
     Naive,
-    /// The default, because the HTTP server of the PHP lab had it too.
+    /// The default: a Redis lock with a TTL and an owner's token.
     #[default]
     Safe,
     Watchdog,
