@@ -12,7 +12,7 @@ COPY . .
 
 # Shown by locklab_build_info. Declared here, so that another revision repeats no step above.
 ARG LOCKLAB_REVISION=unknown
-# `dist` is fully optimized. `quick` is the build of `make run`, which docker-compose.yml selects.
+# `dist` adds link-time optimization. `quick` is the build of `make run`, which docker-compose.yml selects.
 ARG LOCKLAB_BUILD=dist
 
 # The caches outlive this layer: a change to the sources compiles our crates, not their dependencies. Cargo
