@@ -93,7 +93,7 @@ fn project_key(name: &str) -> &'static str {
             "The command that creates the tables and the seed, as `--setup`. An SQL database requires it."
         }
         "setup-inputs" => {
-            "A list of glob patterns. Locklab reuses the seed until one of these files changes. It does not with `files`, `--db redis` or `--db-server`, or for a recording without `--record-port`."
+            "A list of glob patterns. Locklab reuses the seed until one of these files changes. Some modes [ignore it](#options-without-effect)."
         }
         "serve" => "The command that runs your application, as `--serve`.",
         "worker" => "The command that runs your queue's worker, as `--worker`.",
@@ -205,7 +205,7 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         }
         Verdict::Procedure => "A stored procedure commits on its own, so it cannot be paused.",
         Verdict::Constraint => {
-            "A violated constraint failed an operation that succeeds in every serial order, and the response was no 409."
+            "A violated constraint failed an operation that succeeds in every serial order, and the status was not 409."
         }
         Verdict::DoubleDelete => {
             "Both operations only deleted the same rows, and got an empty 2xx response without a new cookie. One at a time, the second is refused. That is harmful for a one-time code."
@@ -249,10 +249,7 @@ fn gap(gap: Gap) -> Vec<String> {
 #[test]
 fn the_reference_is_up_to_date() {
     let tolerance = |row: &Tolerance| {
-        vec![
-            row.excuse.map_or_else(|| "not counted".to_owned(), id),
-            format!("In a schedule, {}.", row.reason),
-        ]
+        vec![row.excuse.map_or_else(|| "not counted".to_owned(), id), row.reason.to_owned()]
     };
     let word_list = |list: &WordList| vec![list.words.to_owned(), list.effect.to_owned()];
     let sections = [

@@ -34,7 +34,7 @@ pub(crate) const SESSIONS: WordList = WordList {
 };
 pub(crate) const SESSION_COLUMNS: WordList = WordList {
     words: "attribute_bytes data payload sess sess_data session_data",
-    effect: "Without such a column, a table of sessions is checked as early as any other.",
+    effect: "A request that only saves a session table is checked last only if the table has such a column.",
 };
 pub(crate) const LOGINS: WordList = WordList {
     words: "login logon signin",
@@ -74,12 +74,12 @@ pub(crate) const ROUTE_WORDS: WordList = WordList {
 
 pub(crate) const DISPATCH_FIELDS: WordList = WordList {
     words: "action rest_route; act cmd command controller do func function handler intent method module op operation route task",
-    effect: "Such a field of a query or a body is a part of the route, also after an underscore. One of the second group is not if a statement has its value.",
+    effect: "A query or body field with such a name becomes part of the route, also with a leading underscore. A name after the semicolon counts as data instead if its value appears in the request's statements.",
 };
 
 pub(crate) const SCRIPTS: WordList = WordList {
     words: "ashx asp aspx cfm cgi do jsp php pl",
-    effect: "After `/`, or a path with such an extension, each word of the query that no statement has is a part of the route.",
+    effect: "If the path is `/` or has such an extension, each query value that is a word becomes part of the route, unless it appears in the request's statements.",
 };
 
 impl WordList {
