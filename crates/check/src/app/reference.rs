@@ -89,36 +89,28 @@ fn keys(prefix: &str, describe: fn(&str) -> &'static str) -> String {
 fn project_key(name: &str) -> &'static str {
     match name {
         "db" => "`\"postgres\"`, `\"mysql\"` or `\"redis\"`, as `--db`.",
-        "setup" => {
-            "The command that creates the tables and the seed, as `--setup`. An SQL database requires it."
-        }
+        "setup" => "As `--setup`. An SQL database requires it.",
         "setup-inputs" => {
             "A list of glob patterns. Locklab reuses the seed until one of these files changes. Some modes [ignore it](#options-without-effect)."
         }
-        "serve" => "The command that runs your application, as `--serve`.",
-        "worker" => "The command that runs your queue's worker, as `--worker`.",
+        "serve" => "As `--serve`.",
+        "worker" => "As `--worker`.",
         "record" => {
             "The command of the client for `--record`. If the file has no operation, Locklab records without that flag."
         }
-        "files" => "A list of the folders that your application writes, as `--files`.",
-        "ignore" => {
-            "A list of the tables, columns and outside calls that are not compared, as `--ignore`."
-        }
-        "invariants" => "A list of queries that must return no row, as `--invariant`.",
-        "stub-replies" => "A list of the stub's answers, as `--stub-reply`.",
-        "allow" => "A list of the verdicts that are only warnings, as `--allow`.",
-        "require" => "A list of the faults of a Redis lock that fail the check, as `--require`.",
+        "files" => "A list, as `--files`.",
+        "ignore" => "A list, as `--ignore`.",
+        "invariants" => "A list, as `--invariant`.",
+        "stub-replies" => "A list, as `--stub-reply`.",
+        "allow" => "A list, as `--allow`.",
+        "require" => "A list, as `--require`.",
         "strict" => "`true` has the effect of `--strict`. No flag turns it off.",
-        "jobs" => "How many schedules run at once, or `\"auto\"`, as `--jobs`.",
+        "jobs" => "A number or `\"auto\"`, as `--jobs`.",
         "isolate" => {
             "`true` requires isolation, and `false` turns it off. Without this key, Locklab isolates where the system allows it. Elsewhere it asks at a terminal, and only warns in CI."
         }
-        "allow-ports" => {
-            "A list of the local ports that isolated commands may reach, as `--allow-port`."
-        }
-        "redis-port" => {
-            "The fixed port at which your application expects Redis, as `--redis-port`."
-        }
+        "allow-ports" => "A list, as `--allow-port`.",
+        "redis-port" => "As `--redis-port`.",
         "operations" => "One table for each operation, such as `[operations.pay]`.",
         _ => panic!("describe the key `{name}`"),
     }
@@ -137,12 +129,8 @@ fn operation_key(name: &str) -> &'static str {
             "The request's body, as a table or as a string of JSON. It also sends `Accept: application/json`."
         }
         "form" => "The request's body, as a table of form fields.",
-        "prepare" => {
-            "A shell command that runs first and is never paused, such as a login. The operation gets its cookies, and its last line as `$TOKEN`."
-        }
-        "idempotent" => {
-            "`true` also checks that running it twice equals running it once, as `--idempotent`."
-        }
+        "prepare" => "As `--prepare`.",
+        "idempotent" => "`true` has the effect of `--idempotent`.",
         "success" => {
             "What the response of a success has: `{ status = 302, location = \"/orders/*\", body = \"Thank you\" }`. Each key is optional. `*` stands for one segment, and `body` is a text that the response contains."
         }
