@@ -92,7 +92,7 @@ async fn race_page_shows_an_oversell() {
     assert!(caption().await.starts_with("The recording lasts "), "{}", caption().await);
 
     page.find(By::Css(".race-actions .main")).await.unwrap().click().await.unwrap();
-    let is_next = "document.querySelector('h1').textContent === 'The lock expires mid-work'";
+    let is_next = "document.querySelector('h1').textContent === 'A lock without a TTL'";
     browser.wait_for("the next lesson has started", is_next).await;
     browser.assert_no_console_or_external_requests(&server.url).await;
 }
