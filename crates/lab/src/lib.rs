@@ -22,7 +22,12 @@ use tokio_util::{
 use crate::{error::LabError, servers::Servers, strategy_availability::Availability};
 use locklab_cli::Config;
 use locklab_embedded::Embedded;
-use locklab_locks::{clients::status::ServerStatus, fault::FaultMetrics, lease::release};
+use locklab_locks::{
+    clients::status::ServerStatus,
+    fault::FaultMetrics,
+    lease::{manager::LockManager, metrics::LeaseMetrics, release},
+    lock::Lock,
+};
 use locklab_shop::{
     backends::Backends,
     history::recorder,
@@ -32,7 +37,10 @@ use locklab_shop::{
     product::Product,
     shop::Shop,
     stock::stores::Stocks,
-    strategy::server::{Backend, Store},
+    strategy::{
+        StrategyId,
+        server::{Backend, Store},
+    },
 };
 
 /// How often the exporter sorts recorded samples into the buckets of its histograms.
@@ -44,6 +52,8 @@ const UPKEEP_CPU: Duration = Duration::from_millis(50);
 /// each time that fails, up to [`RETRY_BACKOFF_MAX`].
 const RETRY_BACKOFF: Duration = Duration::from_secs(1);
 const RETRY_BACKOFF_MAX: Duration = Duration::from_secs(60);
+
+type LockFactory = fn(&Backends) -> Arc<dyn Lock>;
 
 /// A running lab: its servers, its shop, and the tasks in the background.
 ///
@@ -77,6 +87,26 @@ impl Lab {
     /// The configuration is not valid, or the embedded Redis did not start. A configured Redis that
     /// does not respond is no error, because it may come up later.
     pub fn open<'a>(config: &'a Config) -> LocalBoxFuture<'a, Result<Self, LabError>> {
+        Self::start(config, None)
+    }
+
+    /// Like [`Self::open`], but `strategy` uses a lock of your own. Metrics and histories still have
+    /// the strategy's name.
+    ///
+    /// # Errors
+    /// Those of [`Self::open`].
+    pub fn open_with_lock(
+        config: &Config,
+        strategy: StrategyId,
+        lock: LockFactory,
+    ) -> LocalBoxFuture<'_, Result<Self, LabError>> {
+        Self::start(config, Some((strategy, lock)))
+    }
+
+    fn start(
+        config: &Config,
+        own_lock: Option<(StrategyId, LockFactory)>,
+    ) -> LocalBoxFuture<'_, Result<Self, LabError>> {
         Box::pin(async move {
             let exporter = Arc::new(Exporter::default());
             let faults = Arc::new(FaultMetrics::new(exporter.registry()));
@@ -84,7 +114,7 @@ impl Lab {
                 servers::open(config, &exporter).await?;
             let (releases, release_task) = release::channel();
             let (recorder, recording) = recorder::channel(config.history > 0, exporter.registry());
-            let shop = Arc::new(Shop::new(&Dependencies {
+            let mut shop = Shop::new(&Dependencies {
                 backends: &backends,
                 releases: &releases,
                 recorder: &recorder,
@@ -93,7 +123,13 @@ impl Lab {
                 history: config.history,
                 queue_max: config.queue_max,
                 keep: config.keep,
-            }));
+            });
+            if let Some((strategy, lock)) = own_lock {
+                let metrics = Arc::new(LeaseMetrics::new(exporter.registry(), strategy.row().name));
+                let manager = LockManager::new(lock(&backends), releases, metrics);
+                shop = shop.under(strategy, Arc::new(manager));
+            }
+            let shop = Arc::new(shop);
             let mut background = vec![spawn(metrics_upkeep_loop(Arc::clone(&exporter)))];
             let stocks = Arc::new(Stocks::new(&backends, config.history, config.keep));
             let backends = Arc::new(backends);

@@ -1,5 +1,7 @@
 //! The lab as a library: a server without a socket, and its housekeeping.
 
+use std::sync::{Arc, LazyLock};
+
 use axum::{
     body::{Body, to_bytes},
     extract::Request,
@@ -9,9 +11,15 @@ use axum::{
 use clap::Parser;
 use futures_util::future::join;
 use locklab_cli::Cli;
-use locklab_locks::clients::metrics::{BackendKind, Op};
+use locklab_lab::Lab;
+use locklab_locks::{
+    clients::metrics::{BackendKind, Op},
+    lock::{Lock, none::NoLock},
+};
 use locklab_server::lab::HttpLab;
-use locklab_shop::{backends::version::ServerVersion, metrics::exporter::Exporter};
+use locklab_shop::{
+    backends::version::ServerVersion, metrics::exporter::Exporter, strategy::StrategyId,
+};
 use procfs::process::Process;
 use serde_json::Value;
 use sqlx::Executor;
@@ -224,4 +232,14 @@ async fn dropped_lab_stops_its_tasks_and_embedded_servers() {
     until("the embedded Redis has stopped", async || connect(&redis).await.is_err()).await;
     // Each embedded server has a task that waits for its process to exit.
     until("all tasks have ended", async || runtime.num_alive_tasks() <= before).await;
+}
+
+#[tokio::test]
+async fn an_own_lock_replaces_only_that_of_its_strategy() {
+    static OWN: LazyLock<Arc<dyn Lock>> = LazyLock::new(|| Arc::new(NoLock));
+    let config = Cli::parse_from(["locklab".to_owned()].into_iter().chain(timeout_flags())).config;
+    let lab = Lab::open_with_lock(&config, StrategyId::Safe, |_| Arc::clone(&OWN)).await.unwrap();
+    let is_own = |id| Arc::ptr_eq(lab.shop().lock_manager(id).unwrap().lock(), &OWN);
+    assert_eq!([StrategyId::Safe, StrategyId::Watchdog].map(is_own), [true, false]);
+    lab.close().await;
 }

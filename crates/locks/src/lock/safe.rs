@@ -119,12 +119,15 @@ static READ_HOLDERS: LazyLock<Script> = LazyLock::new(|| {
 
 /// The key that any SET-NX-PX library uses for a lock of this name, after the prefix. In a cluster,
 /// the name is in braces.
-pub(super) fn lock_key<'a>(redis: &'a RedisClient, name: &'a str) -> RedisKey<'a, &'a str> {
+#[must_use]
+pub fn lock_key<'a>(redis: &'a RedisClient, name: &'a str) -> RedisKey<'a, &'a str> {
     redis.key("lock:", name)
 }
 
-/// The pub/sub channel for a lock's release notifications.
-pub(super) fn released_channel<'a>(redis: &'a RedisClient, name: &'a str) -> RedisKey<'a, &'a str> {
+/// The pub/sub channel for a lock's release notifications. A variant's release must publish to it,
+/// or waiters notice the release late.
+#[must_use]
+pub fn released_channel<'a>(redis: &'a RedisClient, name: &'a str) -> RedisKey<'a, &'a str> {
     redis.key("released:", name)
 }
 
