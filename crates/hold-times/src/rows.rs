@@ -1,4 +1,7 @@
 //! Splits delimited text into rows, and detects the delimiter.
+//!
+//! The `csv` crate reports no error for an unclosed quote. It would join the following rows into one
+//! cell, and their hold times would be lost silently.
 
 use super::{
     Options, SAMPLE_ROWS, cell_error,

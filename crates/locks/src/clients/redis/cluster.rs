@@ -6,6 +6,9 @@
 //! counts only local subscribers.
 //!
 //! A running client keeps using its cluster, even if the URL's hosts come to point to another one.
+//!
+//! The cluster client of the `redis` crate (1.8) sends a command again after its connection breaks,
+//! which can sell a unit twice. Setting its retries to 0 also stops it from following redirects.
 
 mod routing;
 pub(super) mod slots;

@@ -4,6 +4,10 @@
 //! During a failover, the leading Sentinel reports the old primary in `SENTINEL MASTER` until the
 //! replicas are reconfigured. So the address comes from `GET-MASTER-ADDR-BY-NAME`, as the "Sentinel
 //! client spec" says, and only the config epoch from `MASTER`.
+//!
+//! The Sentinel client of the `redis` crate (1.8) trusts the first Sentinel that answers, whatever
+//! its config epoch, and does not watch `+switch-master`. After a partition, it can stay with the
+//! old primary, which still grants locks.
 
 use std::{collections::HashMap, io, sync::Arc};
 
