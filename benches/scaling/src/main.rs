@@ -16,7 +16,6 @@ mod model;
 mod page;
 mod ranking;
 mod relay;
-mod round_trips;
 mod servers;
 mod settings;
 mod soak;

@@ -6,14 +6,14 @@
 use locklab_locks::error::Cause;
 use locklab_shop::{
     measure::sample::median,
-    strategy::{Strategy, StrategyId, server::Store},
+    strategy::{Strategy, StrategyId, details, server::Store},
 };
 use tokio::time::Duration;
 
 use crate::{
     figures::{figure, table},
     ranking::{self, Estimate},
-    relay, round_trips,
+    relay,
     servers::{self, Locklab},
     settings, tables,
     workload::{Load, Workload, interleave},
@@ -61,7 +61,7 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
     for &row in &strategies {
         all.push(Results {
             row,
-            round_trips: round_trips::actual(row)?,
+            round_trips: details::of(row.id).round_trips,
             alone: Workload::prepare(near.target(), row, "alone", SINGLE_CLIENT).await?,
             hot: Workload::prepare(near.target(), row, "hot", HOT).await?,
             remote: Workload::prepare(away.target(), row, "away", HOT).await?,
@@ -94,7 +94,8 @@ fn uncontended(all: &[Results], throughputs: &[Estimate]) -> String {
     let columns = ["p50, ms", "p99, ms", "round trips", "protocol minimum"];
     ranked_table(all, throughputs, &columns, |it| {
         let latencies = [0.5, 0.99].map(|part| figure(it.alone.latency(part)));
-        let counts = [it.round_trips, round_trips::needed(it.row)].map(|it| it.to_string());
+        let counts =
+            [it.round_trips, details::of(it.row.id).round_trips_needed].map(|it| it.to_string());
         [latencies, counts].concat()
     })
 }
@@ -180,8 +181,8 @@ mod tests {
         for row in STRATEGIES {
             let start = format!("| `{}`", row.name);
             let line = PAGE.lines().find(|line| line.starts_with(&start)).unwrap_or_default();
-            let actual = round_trips::actual(row).unwrap();
-            let needed = round_trips::needed(row);
+            let actual = details::of(row.id).round_trips;
+            let needed = details::of(row.id).round_trips_needed;
             let end = format!("| {actual} | {needed} |");
             assert!(line.ends_with(&end), "{start} must end with {end}; run `make bench`");
         }

@@ -1,5 +1,7 @@
 //! Strategy metadata: name, guarantees and required backend.
 
+#[doc(hidden)]
+pub mod details;
 pub mod id;
 pub mod server;
 pub mod table;

@@ -2,52 +2,10 @@
 
 use std::{collections::BTreeMap, ops::RangeInclusive};
 
-use locklab_shop::strategy::{StrategyId, server::Backend, table::STRATEGIES};
-use strum::EnumCount;
+use locklab_shop::strategy::{StrategyId, details, server::Backend, table::STRATEGIES};
 use tokio::time::{self, Duration};
 
 use crate::support::{backends::Backends, locklab_server::Server, proxy::Proxy};
-
-/// The requests of one purchase to its lock service and its store, pings included. Under a lock, a
-/// purchase first reads the product's generation, so that a reset can reject its write.
-const ROUND_TRIPS: [(&str, usize); StrategyId::COUNT] = [
-    // Generation, read, write.
-    ("none", 3),
-    ("mutex", 3),
-    // Generation, SETNX, PEXPIRE, read, write, DEL.
-    ("naive", 6),
-    // Generation, lock, read, write, unlock.
-    ("safe", 5),
-    ("watchdog", 5),
-    // Also registers its fencing token with the store.
-    ("fenced", 6),
-    // Like `safe`. Its nodes are asked in parallel, so one of them is counted.
-    ("redlock", 5),
-    // Generation, LeaseGrant, put, fencing token, read, write, delete, LeaseRevoke.
-    ("etcd", 8),
-    // Generation, create, getChildren, fencing token, read, write, delete.
-    ("zookeeper", 7),
-    // Generation, lock, read, check of the lock's session, write, unlock.
-    ("postgres-advisory", 6),
-    // Also COMMIT.
-    ("mysql-lock", 7),
-    // Generation, lock, those of `postgres-row`, unlock.
-    ("layered", 6),
-    // PING, WATCH and read, MULTI to EXEC.
-    ("optimistic", 3),
-    ("atomic", 1),
-    // Those of the client and of the consumer, which is elected again for a solitary purchase.
-    ("queue", 13),
-    // BEGIN and SELECT … FOR UPDATE, write, COMMIT.
-    ("postgres-row", 3),
-    ("mysql-row", 3),
-    // Read, BEGIN and write, COMMIT.
-    ("postgres-optimistic", 3),
-    ("mysql-optimistic", 3),
-    ("postgres-atomic", 1),
-    // BEGIN and write, COMMIT.
-    ("mysql-atomic", 2),
-];
 
 /// How many purchases must have the expected count.
 const AGREEING: usize = 5;
@@ -95,8 +53,9 @@ async fn assert_mode(
 async fn every_strategy_takes_its_exact_number_of_round_trips() {
     let backends = Backends::start().await;
     let (server, proxies) = backends.server_behind_proxies(&["--history=0"]).await;
-    for (row, (lock, expected)) in STRATEGIES.iter().zip(ROUND_TRIPS) {
-        assert_eq!(row.name, lock);
+    for row in STRATEGIES {
+        let lock = row.name;
+        let expected = details::of(row.id).round_trips as usize;
         server.wait_until_available(lock).await;
         server.reset_for(lock, lock, PURCHASES_MAX as u64).await;
         let used = [row.backend, Backend::from(row.store)];

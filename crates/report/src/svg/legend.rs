@@ -4,7 +4,7 @@ use maud::{Markup, html};
 
 use super::shapes::{FAINT, Font, PLAIN, Point, SIZE, line, text, width, wrapped};
 use crate::plural::counted;
-use locklab_shop::strategy::StrategyId;
+use locklab_shop::strategy::{StrategyId, details};
 
 /// The height of a row, in pixels.
 const ROW: i32 = 20;
@@ -27,33 +27,9 @@ const DASHES: [Option<&str>; 3] = [None, Some("8 5"), Some("2 4")];
 /// The number of distinct line styles.
 pub const STROKES: usize = COLOURS.len() * DASHES.len();
 
-/// The colour of a strategy, on pages and dashboards. `safe`, `watchdog` and `fenced` are compared
-/// most often, so they stand apart from all others, also with red-green colour blindness.
+/// The colour of a strategy, on pages and dashboards.
 pub fn colour_of(strategy: StrategyId) -> &'static str {
-    use StrategyId::*;
-    match strategy {
-        None => "#e23532",
-        Mutex => "#a36120",
-        Naive => "#d65f00",
-        Safe => "#0072b2",
-        Watchdog => "#e69f00",
-        Fenced => "#cc79a7",
-        Redlock => "#988311",
-        Etcd => "#008618",
-        Zookeeper => "#047651",
-        PostgresAdvisory => "#3fa0ff",
-        MysqlLock => "#b030f0",
-        Layered => "#74705a",
-        Optimistic => "#009874",
-        Atomic => "#659517",
-        Queue => "#657100",
-        PostgresRow => "#5452ff",
-        MysqlRow => "#d400cd",
-        PostgresOptimistic => "#8381ff",
-        MysqlOptimistic => "#b667ff",
-        PostgresAtomic => "#8137e7",
-        MysqlAtomic => "#c8106a",
-    }
+    details::of(strategy).colour
 }
 
 /// How a line is drawn.

@@ -7,7 +7,7 @@ use crate::http::ui::{self, Page, docs};
 use locklab_report::html::prose;
 use locklab_shop::{
     backends::Backends,
-    strategy::{Expected, Family, Strategy, StrategyId, table::STRATEGIES},
+    strategy::{Expected, Family, Strategy, StrategyId, details, table::STRATEGIES},
 };
 
 /// An entry of the shortlist.
@@ -167,7 +167,7 @@ fn entry(row: &Strategy, unavailable: Option<&str>, requires_token: bool) -> Mar
     html! {
         details {
             summary.columns {
-                span { (ui::strategy_name(row.name)) " " small { (title(row.id)) } }
+                span { (ui::strategy_name(row.name)) " " small { (details::of(row.id).mechanism) } }
                 span { span.pill.(class) { (guarantee) } }
                 span.store { span.unseen { "Data store: " } (row.store.name()) }
                 @for (name, cost) in COSTS.iter().zip(&costs) {
@@ -211,31 +211,5 @@ fn guarantee(expected: Expected) -> (&'static str, &'static str) {
         Expected::ExactWhileConnected => ("not-passed", "Correct while connected"),
         Expected::Exact | Expected::ExactInLayers => ("right", "Correct"),
         Expected::ExactAlways => ("right", "Rejects stale writes"),
-    }
-}
-
-fn title(id: StrategyId) -> &'static str {
-    match id {
-        StrategyId::None => "No lock",
-        StrategyId::Mutex => "In-process mutex",
-        StrategyId::Naive => "Redis lock with SETNX and EXPIRE",
-        StrategyId::Safe => "Redis lock",
-        StrategyId::Watchdog => "Redis lock with renewal",
-        StrategyId::Fenced => "Redis lock with fencing tokens",
-        StrategyId::Redlock => "Majority of independent Redis servers",
-        StrategyId::Etcd => "etcd lock with fencing tokens",
-        StrategyId::Zookeeper => "ZooKeeper lock with fencing tokens",
-        StrategyId::PostgresAdvisory => "PostgreSQL advisory lock",
-        StrategyId::MysqlLock => "MySQL named lock",
-        StrategyId::Layered => "Redis lock plus PostgreSQL row lock",
-        StrategyId::Optimistic => "Optimistic locking in Redis",
-        StrategyId::Atomic => "Atomic script in Redis",
-        StrategyId::Queue => "Single-consumer queue in Redis",
-        StrategyId::PostgresRow => "Row lock in PostgreSQL",
-        StrategyId::MysqlRow => "Row lock in MySQL",
-        StrategyId::PostgresOptimistic => "Optimistic locking in PostgreSQL",
-        StrategyId::MysqlOptimistic => "Optimistic locking in MySQL",
-        StrategyId::PostgresAtomic => "Atomic update in PostgreSQL",
-        StrategyId::MysqlAtomic => "Atomic update in MySQL",
     }
 }
