@@ -5,6 +5,7 @@ use serde_json::Value;
 use crate::support::{
     binary::list,
     check_app_command::{check_app, report, verdict},
+    temp_project::TempProject,
 };
 
 async fn check(flags: &str, variant: &str) -> (i32, Value) {
@@ -59,4 +60,22 @@ async fn exhaustive_a_replay_fails_although_the_order_of_statements_varies() {
     let replay = format!("--replay {}", found["findings"][0]["replay"].as_str().unwrap());
     let (code, report) = check(&replay, "any_order").await;
     assert_eq!((code, verdict(&report)), (1, "deadlock"), "{report:#}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn under_a_time_limit_every_single_pause_precedes_the_second_pauses() {
+    let file = "db = 'redis'
+        operations.short.run = 'redis-cli -e -u $REDIS_URL -r 2 INCR a >/dev/null'
+        operations.long.run = 'redis-cli -e -u $REDIS_URL -r 5 INCR b >/dev/null'";
+    let project = TempProject::new(&[("locklab.toml", file)]);
+    for jobs in [1, 2] {
+        let flags = format!("--time 10m --budget 12 --log debug --jobs {jobs}");
+        let output = project.assert_passes(&flags).await;
+        let schedules =
+            output.split(", pauses [").skip(1).filter_map(|it| it.split_once(", fault"));
+        let pauses = Vec::from_iter(schedules.map(|(pauses, _)| pauses.split("; ").count()));
+        assert!(pauses.is_sorted() && pauses.last() == Some(&2), "{output}");
+    }
 }

@@ -139,14 +139,22 @@ impl Explorer {
 
     /// The next schedule to run. There may be more once the running ones are recorded.
     pub(crate) fn next(&mut self, depth: Depth) -> Option<Plan> {
-        self.expand();
-        let spent = self.coverage.run.iter().sum::<usize>() + self.running.len();
-        let is_due = |(it, _): &&(Priority, Plan)| it.depth() <= depth && spent < self.limit(it);
-        let next = self.pending.iter().find(is_due)?.clone();
+        let next = self.peek(depth)?;
         let (priority, plan) = self.pending.take(&next)?;
         self.mirrored += usize::from(self.refunds_mirrored && priority.is_mirrored);
         self.running.insert(plan.clone());
         Some(plan)
+    }
+
+    pub(crate) fn has_next(&mut self, depth: Depth) -> bool {
+        self.peek(depth).is_some()
+    }
+
+    fn peek(&mut self, depth: Depth) -> Option<(Priority, Plan)> {
+        self.expand();
+        let spent = self.coverage.run.iter().sum::<usize>() + self.running.len();
+        let is_due = |(it, _): &&(Priority, Plan)| it.depth() <= depth && spent < self.limit(it);
+        self.pending.iter().find(is_due).cloned()
     }
 
     /// Records the run of a plan from [`Self::next`], in which `reached` of its pauses occurred.

@@ -2,7 +2,10 @@
 
 use std::mem;
 
-use tokio::time::{Duration, Instant};
+use tokio::{
+    sync::MutexGuard,
+    time::{self, Duration, Instant},
+};
 
 use crate::{
     app::{
@@ -40,13 +43,11 @@ pub(super) struct Job<'j, 'a> {
     pub announce: Announce<'j>,
 }
 
-impl<'a> Job<'_, 'a> {
+impl<'j, 'a> Job<'j, 'a> {
     pub(super) async fn run(mut self) -> Fallible<()> {
         let context = self.runners[0].testbed.context;
         let mut has_named_polls = self.number > 0;
-        while self.end().is_none_or(|end| Instant::now() < end)
-            && let Some(mut turn) = self.turns.next(self.number)
-        {
+        while let Some(mut turn) = self.next_turn().await {
             let started = Instant::now();
             let had_undo_log = context.copy_reason().is_none();
             let taken = self.take_turn_with_profile(&mut turn).await;
@@ -71,7 +72,7 @@ impl<'a> Job<'_, 'a> {
                 }
             };
             self.status.add_turn(&turn, remaining, started.elapsed());
-            turn.requeue();
+            self.turns.requeue(&mut turn);
             if let Some(advice) =
                 bottleneck::slow_polls(&self.runners[0]).filter(|_| !has_named_polls)
             {
@@ -80,6 +81,19 @@ impl<'a> Job<'_, 'a> {
             }
         }
         Ok(())
+    }
+
+    /// Waits while its own pairs must let those of other jobs go first.
+    async fn next_turn(&self) -> Option<MutexGuard<'j, Turn<'a>>> {
+        while self.end().is_none_or(|end| Instant::now() < end) {
+            let turn = self.turns.next(self.number)?;
+            if !self.turns.is_deferred(&turn) {
+                return Some(turn);
+            }
+            drop(turn);
+            time::sleep(waits::TICK).await;
+        }
+        None
     }
 
     /// When the search must end, so that the failures can still be diagnosed.
@@ -196,6 +210,7 @@ impl<'a> Job<'_, 'a> {
             result,
             phase,
             explores_pauses,
+            depth_max: self.turns.depth(),
             announce,
         };
         if !search.turn(schedules).await? {

@@ -66,6 +66,16 @@ pub(super) enum Phase {
     Done,
 }
 
+impl Phase {
+    pub(super) fn is_past_single_pauses(&mut self) -> bool {
+        match self {
+            Self::Start | Self::Faults(_) => false,
+            Self::Pauses(explorer) => !explorer.has_next(Depth::SinglePauses),
+            Self::End | Self::Done => true,
+        }
+    }
+}
+
 /// One turn of a pair.
 pub(super) struct Search<'s, 'a> {
     /// The first one also runs the serial orders and the replays.
@@ -74,6 +84,8 @@ pub(super) struct Search<'s, 'a> {
     pub phase: &'s mut Phase,
     /// False if an earlier pair has the same schedules.
     pub explores_pauses: bool,
+    /// Deeper schedules are left to a later turn.
+    pub depth_max: Depth,
     pub announce: Announce<'s>,
     /// No schedule starts after this.
     pub end: Option<Instant>,
@@ -88,8 +100,11 @@ impl Search<'_, '_> {
             if expiry::known(&self.runners[0], &self.result.baseline.operations).is_some() {
                 *self.phase = Phase::Done;
             }
-            let may_go_on =
-                self.result.schedules() < limit && self.end.is_none_or(|end| Instant::now() < end);
+            let is_deferred =
+                self.depth_max == Depth::SinglePauses && self.phase.is_past_single_pauses();
+            let may_go_on = !is_deferred
+                && self.result.schedules() < limit
+                && self.end.is_none_or(|end| Instant::now() < end);
             let is_exhausted = self.remaining() == 0;
             match self.phase {
                 Phase::Start => *self.phase = self.start().await?,
@@ -284,7 +299,7 @@ impl Search<'_, '_> {
 
     /// Runs the next schedule on each testbed.
     async fn explore(&mut self) -> Fallible<()> {
-        let depth = self.depth();
+        let depth = self.depth().min(self.depth_max);
         let remaining = self.remaining();
         let Phase::Pauses(explorer) = self.phase else { return Ok(()) };
         let plans: Vec<Plan> = iter::from_fn(|| explorer.next(depth))

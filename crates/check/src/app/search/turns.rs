@@ -8,10 +8,15 @@
 //! pair 3              2    4    8    is less likely to race, so it was added for round 2
 //! ```
 //!
+//! Under `--time`, no pair gets a second pause while another has single pauses left.
+//!
 //! A job is one of the parallel checks of `--jobs`. Jobs are futures on one thread, and each has a
 //! testbed of its own.
 
-use std::{cell::RefCell, collections::BTreeMap};
+use std::{
+    cell::RefCell,
+    collections::{BTreeMap, BTreeSet},
+};
 
 use tokio::{
     sync::{Mutex, MutexGuard},
@@ -23,6 +28,7 @@ use crate::app::{
     results::pair_result::PairResult,
     run::calibration::Calibration,
     search::{
+        explorer::Depth,
         measurement::{End, Profile},
         schedules::Phase,
     },
@@ -63,19 +69,14 @@ impl Turn<'_> {
     pub(super) fn schedules(&self) -> usize {
         (0..self.taken).fold(FIRST_SCHEDULES, |count, _| (2 * count).min(SCHEDULES_MAX))
     }
-
-    /// Ends a turn. A first failure in another pair is worth more than a second one in this pair.
-    pub(super) fn requeue(&mut self) {
-        let has_failure = self.result.iter().any(|result| result.failures().next().is_some());
-        self.taken += 1;
-        self.round += 1 + if has_failure { ROUNDS_AFTER_FAILURE } else { 0 };
-    }
 }
 
 /// A job locks a pair for its turn. The pair stays here, so that an interruption loses none.
 #[derive(Default)]
 pub(super) struct Turns<'a> {
     pairs: Vec<Mutex<Turn<'a>>>,
+    /// Under `--time`, the numbers of the pairs that have single pauses left.
+    urgent: RefCell<BTreeSet<usize>>,
     /// For each pair, whether it has two different operations.
     pub is_mixed: Vec<bool>,
     /// What each operation has shown against itself, by its name. `None` while a job measures that.
@@ -90,6 +91,7 @@ impl<'a> Turns<'a> {
         round: usize,
         calibration: Option<Calibration>,
     ) {
+        self.urgent.get_mut().extend(operations.project.time.map(|_| self.pairs.len()));
         self.is_mixed.push(!operations.has_one_operation());
         self.pairs.push(Mutex::new(Turn {
             operations,
@@ -115,9 +117,32 @@ impl<'a> Turns<'a> {
         let free = self.pairs.iter().filter_map(|pair| pair.try_lock().ok());
         let open = free.filter(|turn| turn.end.is_none() && is_own(turn));
 
-        let mut turn = open.min_by_key(|turn| (turn.round, turn.taken))?;
+        let mut turn = open.min_by_key(|turn| (self.is_deferred(turn), turn.round, turn.taken))?;
         turn.job = Some(job);
         Some(turn)
+    }
+
+    /// Which schedules may run at present.
+    pub(super) fn depth(&self) -> Depth {
+        if self.urgent.borrow().is_empty() { Depth::All } else { Depth::SinglePauses }
+    }
+
+    pub(super) fn is_deferred(&self, turn: &Turn<'_>) -> bool {
+        self.depth() == Depth::SinglePauses && !self.urgent.borrow().contains(&turn.number)
+    }
+
+    /// Ends a turn. A first failure in another pair is worth more than a second one in this pair.
+    pub(super) fn requeue(&self, turn: &mut Turn<'_>) {
+        let has_failure = turn.result.iter().any(|result| result.failures().next().is_some());
+        turn.taken += 1;
+        turn.round += 1 + if has_failure { ROUNDS_AFTER_FAILURE } else { 0 };
+
+        let mut urgent = self.urgent.borrow_mut();
+        if turn.end.is_some() || turn.phase.as_mut().is_some_and(Phase::is_past_single_pauses) {
+            urgent.remove(&turn.number);
+        } else if turn.operations.project.time.is_some() {
+            urgent.insert(turn.number);
+        }
     }
 
     /// Waits for the first turn of an operation against itself, if another job has begun it.
