@@ -114,6 +114,9 @@ pub(crate) struct Traffic {
     pub(super) guard: Option<Arc<DatabaseGuard>>,
     /// Counts the runs. A step of an earlier run is no longer held.
     run: usize,
+    /// Counts the restores of the seed.
+    restores: usize,
+    is_restoring: bool,
     /// Whether steps are only recorded, and pass at once.
     pub(super) is_recording: bool,
     pub direct: DirectAccess,
@@ -359,9 +362,24 @@ impl Gate {
 
 /// The course of a run.
 impl Gate {
+    /// The restore lasts until [`Self::begin_run`].
+    pub(crate) fn begin_restore(&self) {
+        self.update_silently(|traffic| {
+            traffic.restores += 1;
+            traffic.is_restoring = true;
+        });
+    }
+
+    /// Identifies the time between two restores. `None` during one.
+    pub(super) fn epoch(&self) -> Option<usize> {
+        let traffic = self.borrow();
+        (!traffic.is_restoring).then_some(traffic.restores)
+    }
+
     /// Forgets what the last run sent.
     pub(crate) fn begin_run(&self) {
         self.update(|traffic| {
+            traffic.is_restoring = false;
             traffic.exchanges.clear();
             traffic.calls.clear();
             traffic.clients.values_mut().for_each(|client| client.cookies = CookieJar::default());

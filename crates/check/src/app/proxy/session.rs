@@ -49,6 +49,8 @@ pub(crate) struct Session {
     step: Option<Ticket<StepIndex>>,
     /// The label of the statement in progress, if that is in the idle log.
     idle_label: Option<Label>,
+    /// The epoch in which that statement was sent.
+    epoch: Option<usize>,
     /// Whether the statement in progress may give a worker a job.
     is_claim: bool,
     /// The hash of that statement, if it is a Redis script.
@@ -80,6 +82,7 @@ impl Session {
             preamble: Vec::new(),
             step: None,
             idle_label: None,
+            epoch: None,
             is_claim: false,
             script: None,
             fetch: None,
@@ -210,7 +213,10 @@ impl Session {
         };
         match self.gate.hold(step) {
             Admission::Held(ticket) => self.step = Some(ticket),
-            Admission::Idle => self.idle_label = Some(label),
+            Admission::Idle => {
+                self.idle_label = Some(label);
+                self.epoch = self.gate.epoch();
+            }
             Admission::Free => {}
             Admission::Parked(generation) => {
                 self.gate.subscribe().wait_for(|it| it.generation != generation).await.ok();
@@ -320,7 +326,11 @@ impl Session {
         self.count_transaction(in_transaction && (self.has_steps || self.is_pausable()));
         self.count_blocked(false);
         if let Some((slot, label)) = self.slot.zip(self.idle_label.take()) {
-            self.gate.record_idle_reply(slot, label, &reply);
+            // A restore deletes rows and inserts them again, which looks like an empty queue.
+            let overlaps_restore = self.epoch.is_none() || self.epoch != self.gate.epoch();
+            if !(overlaps_restore && slot.is_operation() && reply.is_empty()) {
+                self.gate.record_idle_reply(slot, label, &reply);
+            }
         }
         let transaction =
             self.transaction.or_else(|| in_transaction.then(|| self.gate.new_transaction_id()));

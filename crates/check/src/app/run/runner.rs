@@ -90,6 +90,7 @@ impl<'a> Runner<'a> {
     }
 
     pub(crate) async fn reset(&mut self, operations: &OperationPair<'_>) -> Fallible<()> {
+        self.testbed.gate().begin_restore();
         self.ignored.set_late(&self.calibration.background.late_tables);
         if let Some(request) = operations.get(Role::A).recorded() {
             self.testbed.go_to(request.checkpoint, &|table| self.ignored.has(table)).await?;

@@ -76,7 +76,7 @@ impl Background {
             delays.max()
         };
         self.lingers |= delay.is_some();
-        self.reject_consumer(testbed)?;
+        self.reject_consumer(testbed, ignored)?;
         testbed.gate().forget_idle_statements();
         Ok(delay.map_or(Duration::ZERO, |it| it.mul_f64(1.1) + waits::LINGER_MARGIN))
     }
@@ -89,7 +89,7 @@ impl Background {
 
     /// Fails if work has escaped the schedules since the last call.
     pub(crate) fn check(&mut self, testbed: &Testbed<'_>, ignored: &Ignored) -> Fallible<()> {
-        self.reject_consumer(testbed)?;
+        self.reject_consumer(testbed, ignored)?;
         let late = {
             let traffic = testbed.gate().borrow();
             let log = traffic
@@ -117,7 +117,7 @@ impl Background {
         ))
     }
 
-    fn reject_consumer(&self, testbed: &Testbed<'_>) -> Fallible<()> {
+    fn reject_consumer(&self, testbed: &Testbed<'_>, ignored: &Ignored) -> Fallible<()> {
         let traffic = testbed.gate().borrow();
         let log = &traffic.application_idle.0;
         let is_poll = |label: &Label| traffic.background.contains(label);
@@ -126,7 +126,15 @@ impl Background {
         let has_found_job = |it: &IdleStatement| {
             it.has_been_empty && it.results > 0 && (it.statement.may_change() || has_late_work)
         };
-        match log.iter().find(|(label, it)| is_poll(label) && has_found_job(it)) {
+        // Such a write may arrive in the state of another request, which lacks its row.
+        let late_tables = ignored.background();
+        let is_late_write = |it: &IdleStatement| {
+            it.statement.target.as_ref().is_some_and(|it| late_tables.contains(it))
+        };
+        match log
+            .iter()
+            .find(|(label, it)| is_poll(label) && !is_late_write(it) && has_found_job(it))
+        {
             Some((_, poll)) => inconclusive(format!(
                 "the application takes jobs from a queue in the background, with `{}`, so the result \
                  would depend on timing. Pass the command that runs those jobs with --worker. If \
