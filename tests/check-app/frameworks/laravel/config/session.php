@@ -8,4 +8,5 @@ return [
     'cookie' => 'shop',
     'path' => '/',
     'domain' => null,
+    'secure' => false,
 ];
