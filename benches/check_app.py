@@ -1,8 +1,8 @@
 """Times `locklab check-app`, side by side with an earlier binary.
 
 Usage: python3 benches/check_app.py LOCKLAB [OLDER]. It needs PostgreSQL, psql, and a `python` with
-Django, psycopg and PyMySQL. The recording also needs `scripts/oscar`. Each binary checks its
-own Django example.
+Django, Celery, redis, psycopg and PyMySQL. The recording also needs `scripts/oscar`. Each binary
+checks its own Django example.
 """
 
 import json
@@ -112,6 +112,16 @@ def schedule(locklab: str, rows: int, statements: tuple[str, ...], *flags: str) 
     return (total - fixed) / (schedules - few)
 
 
+def worker_schedule(locklab: str) -> float:
+    """The mean time between two schedules in the log. Each has two requests and their jobs."""
+    command = [locklab, "check-app", "--log=debug", "--budget=20"]
+    command += ["--setup=python ../kinds.py setup", "--serve=python celery_shop.py"]
+    command += ["--worker=python -m celery -A celery_shop worker", "--", "../buy.sh", "fixed"]
+    lines = timed_lines(command, ROOT / "tests/check-app/workers")
+    times = [at for at, line in lines if ", pauses [" in line]
+    return (times[-1] - times[0]) / (len(times) - 1)
+
+
 # Each with its number of rounds. The short ones vary the most.
 MEASUREMENTS: dict[str, tuple[Callable[[str], float], int]] = {
     "Django example, first finding": (partial(django_example, until="Found "), 5),
@@ -120,6 +130,7 @@ MEASUREMENTS: dict[str, tuple[Callable[[str], float], int]] = {
     "A schedule, 10 rows": (partial(schedule, rows=10, statements=STATEMENTS), 1),
     "A schedule, 100,000 rows": (partial(schedule, rows=100_000, statements=STATEMENTS), 1),
     "A schedule that changes the schema": (partial(schedule, rows=10, statements=MIGRATION), 1),
+    "A schedule with two Celery jobs": (worker_schedule, 1),
 }
 
 

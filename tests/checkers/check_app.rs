@@ -1,6 +1,7 @@
 //! `locklab check-app`, run on the programs in `tests/check-app/`.
 
 mod accepting;
+mod background;
 mod cases;
 mod ci;
 mod coverage;

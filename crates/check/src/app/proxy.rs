@@ -133,6 +133,7 @@ async fn relay(client: TcpStream, protocol: Protocol, session: &mut Session) -> 
     };
     match protocol {
         Protocol::Sql(dialect) => {
+            session.count_login(true);
             let server =
                 session.database_server().ok_or_else(|| Closed::Unsupported(NO_SQL.to_owned()))?;
             let server = Peer::new(connect(server).await?);

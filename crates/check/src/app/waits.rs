@@ -140,6 +140,29 @@ pub(crate) struct Timing {
     pub linger: Duration,
     /// The longest that a worker has been quiet before a statement of a job.
     pub job_gap: Duration,
+    pub job_pace: JobPace,
+}
+
+/// Whether a worker still gets work after Redis has shown that it waits at an empty queue, as with
+/// a job that sleeps or is delayed. Only a run that keeps waiting can tell.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum JobPace {
+    #[default]
+    Unknown,
+    Prompt,
+    /// That may have been a timer of the queue's library.
+    LateOnce,
+    Late,
+}
+
+impl JobPace {
+    pub(crate) fn after_run(self, had_late_job: bool) -> Self {
+        match (self, had_late_job) {
+            (Self::Late, _) | (Self::LateOnce, true) => Self::Late,
+            (_, true) => Self::LateOnce,
+            (_, false) => Self::Prompt,
+        }
+    }
 }
 
 impl Timing {

@@ -62,8 +62,10 @@ pub(crate) struct Client {
     pub has_job: bool,
     /// The hash of the script that took that job, until the job sends its first step.
     unstarted_job: Option<String>,
-    /// The queues on which its worker has a blocking fetch at Redis.
-    awaited_queues: BTreeSet<Queues>,
+    /// The queues on which its worker has a blocking fetch at Redis, each with its connection.
+    pub awaited_queues: BTreeMap<Queues, Option<SessionId>>,
+    /// How many of its connections are logging in to the database.
+    pub pending_logins: usize,
     /// Whether its operation's `prepare` runs, whose statements are neither held nor idle.
     pub is_preparing: bool,
     /// Whether its application also consumes the workers' queue.
@@ -72,7 +74,7 @@ pub(crate) struct Client {
 }
 
 /// The arguments of a blocking fetch. Workers may shuffle them.
-pub(super) type Queues = BTreeSet<String>;
+pub(crate) type Queues = BTreeSet<String>;
 
 /// What a worker sends without a job.
 #[derive(Debug, Clone, Default)]
@@ -310,13 +312,18 @@ impl Gate {
 impl Gate {
     /// Waits until no other thread of the worker has a job, or waits at Redis for these queues.
     /// Cancel-safe.
-    pub(super) async fn begin_fetch(&self, slot: Slot, queues: &Queues) {
+    pub(super) async fn begin_fetch(
+        &self,
+        slot: Slot,
+        queues: &Queues,
+        session: Option<SessionId>,
+    ) {
         let is_free = |client: &Client| {
-            !(client.has_job && client.is_scheduled || client.awaited_queues.contains(queues))
+            !(client.has_job && client.is_scheduled || client.awaited_queues.contains_key(queues))
         };
         let try_begin = |traffic: &mut Traffic| {
             let client = &mut traffic.clients[slot];
-            is_free(client) && client.awaited_queues.insert(queues.clone())
+            is_free(client) && client.awaited_queues.insert(queues.clone(), session).is_none()
         };
         while !self.0.send_if_modified(try_begin) {
             self.subscribe().wait_for(|traffic| is_free(&traffic.clients[slot])).await.ok();
@@ -563,6 +570,10 @@ impl Gate {
 
     pub(super) fn count_transaction(&self, slot: Slot, is_open: bool) {
         self.update(|traffic| count(&mut traffic.clients[slot].transactions, is_open));
+    }
+
+    pub(super) fn count_login(&self, slot: Slot, is_pending: bool) {
+        self.update(|traffic| count(&mut traffic.clients[slot].pending_logins, is_pending));
     }
 
     pub(super) fn count_blocked(&self, slot: Slot, is_blocked: bool) {

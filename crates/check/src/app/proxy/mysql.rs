@@ -145,7 +145,7 @@ impl Relay<'_> {
                 }
             }
         }
-        self.session.gate.record_login();
+        self.session.record_login();
         Ok(())
     }
 

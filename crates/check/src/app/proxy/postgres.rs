@@ -180,7 +180,7 @@ impl Relay<'_> {
                     self.session.identify(SessionId::Sql(id));
                 }
                 [b'Z', ..] => {
-                    self.session.gate.record_login();
+                    self.session.record_login();
                     return Ok(());
                 }
                 _ => {}

@@ -42,6 +42,7 @@ pub(crate) struct Session {
     /// Whether the open transaction has steps other than polls.
     has_steps: bool,
     is_blocked: bool,
+    is_logging_in: bool,
     /// Whether it may have taken an advisory lock since its last reset.
     may_have_lock: bool,
     preamble: Vec<String>,
@@ -78,6 +79,7 @@ impl Session {
             transaction: None,
             has_steps: false,
             is_blocked: false,
+            is_logging_in: false,
             may_have_lock: false,
             preamble: Vec::new(),
             step: None,
@@ -230,7 +232,7 @@ impl Session {
         // Until the workers' polls are known, every blocking command may be a fetch.
         let is_fetch = self.is_claim || self.gate.borrow().polls.labels.is_empty();
         if let Some(queues) = queues.filter(|_| is_fetch) {
-            self.gate.begin_fetch(slot, &queues).await;
+            self.gate.begin_fetch(slot, &queues, self.id).await;
             self.fetch = Some(queues);
         }
         self.count_blocked(is_blocking);
@@ -354,6 +356,18 @@ impl Session {
         }
     }
 
+    pub(super) fn count_login(&mut self, is_pending: bool) {
+        let was_pending = mem::replace(&mut self.is_logging_in, is_pending);
+        if let Some(slot) = self.slot.filter(|_| was_pending != is_pending) {
+            self.gate.count_login(slot, is_pending);
+        }
+    }
+
+    pub(super) fn record_login(&mut self) {
+        self.count_login(false);
+        self.gate.record_login();
+    }
+
     fn count_blocked(&mut self, is_blocked: bool) {
         let was_blocked = mem::replace(&mut self.is_blocked, is_blocked);
         if let Some(slot) = self.slot.filter(|_| was_blocked != is_blocked) {
@@ -384,6 +398,7 @@ impl Drop for Session {
             );
         }
         self.end_fetch();
+        self.count_login(false);
         self.count_transaction(false);
         self.count_blocked(false);
         if let Some(slot) = self.slot {

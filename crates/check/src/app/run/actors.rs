@@ -109,6 +109,10 @@ pub(crate) struct Actors<'a, 'b> {
     progress: usize,
     /// For each worker, the value of `progress` at which it was found idle.
     idle_at: EnumMap<Slot, Option<usize>>,
+    /// Likewise, at which Redis showed that it had no job.
+    drained_at: EnumMap<Slot, Option<usize>>,
+    /// Whether a worker has had work after that, which no step explains.
+    has_late_job: bool,
     /// When everything seemed done, in a watched run.
     watched_since: Option<Instant>,
     /// A worker's entry stays empty.
@@ -151,6 +155,8 @@ impl<'a, 'b> Actors<'a, 'b> {
             repeats: Default::default(),
             progress: 0,
             idle_at: EnumMap::from_fn(|_| Some(0)),
+            drained_at: EnumMap::default(),
+            has_late_job: false,
             watched_since: None,
             states: Default::default(),
             exited: Vec::new(),
@@ -630,6 +636,7 @@ impl System for Actors<'_, '_> {
                 let is_watched =
                     self.conditions.is_watched && (self.progress > 0 || self.conditions.is_warm_up);
                 if !is_watched || since.elapsed() >= waits::LATE_WORK {
+                    self.timing.job_pace = self.timing.job_pace.after_run(self.has_late_job);
                     return Ok(None);
                 }
             }

@@ -31,7 +31,7 @@ impl Calibration {
 
     /// The calibration for a pair of two operations, from the one of each against itself.
     pub(crate) fn with(mut self, other: &Self) -> Self {
-        let Timing { occurrences, longest_sleep, linger, job_gap } = &mut self.timing;
+        let Timing { occurrences, longest_sleep, linger, job_gap, job_pace } = &mut self.timing;
         for (label, count) in &other.timing.occurrences {
             let known = occurrences.entry(*label).or_default();
             *known = (*known).max(*count);
@@ -39,6 +39,7 @@ impl Calibration {
         *longest_sleep = other.timing.longest_sleep.max(*longest_sleep);
         *linger = other.timing.linger.max(*linger);
         *job_gap = other.timing.job_gap.max(*job_gap);
+        *job_pace = other.timing.job_pace.max(*job_pace);
         self.background.extend(&other.background);
         self.restart_reason = self.restart_reason.or_else(|| other.restart_reason.clone());
         self.is_relayed &= other.is_relayed;

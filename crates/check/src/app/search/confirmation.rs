@@ -38,6 +38,7 @@ use crate::{
             serial_runs::{self, sample},
         },
         waits,
+        waits::{JobPace, Timing},
     },
     engine::inconclusive::{Fallible, inconclusive},
 };
@@ -139,13 +140,15 @@ pub(super) async fn investigate(
     }
 
     let Some(harm) = worst(baseline) else { return Ok(()) };
-    let job_gap = runner.calibration.timing.job_gap;
+    let Timing { job_gap, job_pace, .. } = runner.calibration.timing;
     let varies = baseline.references.depends_on_chance() || baseline.order_varies;
     let replays_max = if varies { VARYING_REPLAYS_MAX } else { REPLAYS_MAX };
     while replays.len() < replays_max && !suspects::is_reproduced(baseline, &harm, replays) {
         replays.push(runs::run_under(runner, baseline, &run.plan, &conditions).await?);
     }
-    *has_late_job = runner.calibration.timing.job_gap > job_gap + job_gap / 2;
+    let timing = &runner.calibration.timing;
+    *has_late_job = timing.job_gap > job_gap + job_gap / 2
+        || job_pace == JobPace::Prompt && timing.job_pace == JobPace::Late;
     Ok(())
 }
 

@@ -12,11 +12,11 @@ use crate::{
             ids::Slot,
             overlap,
             statement::{parsed::Label, sql_facts::Kind},
-            step::{Stage, Step, StepIndex},
+            step::{SessionId, Stage, Step, StepIndex},
         },
         proxy::{gate::Traffic, idle_log::IdleStatement},
         run::enqueueing,
-        waits,
+        waits::{self, JobPace},
     },
     engine::{inconclusive::Fallible, scheduler::State},
 };
@@ -29,18 +29,24 @@ impl Actors<'_, '_> {
 
         // The polls that have found nothing since the last progress.
         let mut polled = BTreeSet::new();
+        // Whether it has had a reply to work on, and no rest since.
+        let mut is_active = false;
+        let mut has_ended_job = false;
         loop {
             self.settle().await?;
+            self.note_late_job(slot, has_ended_job);
             for index in self.deliver(slot) {
                 let traffic = self.traffic.borrow();
                 let step = &traffic.steps[index];
                 let label = step.statement.label();
                 let has_job = traffic.polls.fetches.contains(&label) && !step.reply.is_empty();
                 if step.is_poll && !has_job {
+                    is_active |= step.statement.is_blocking() && !step.reply.is_empty();
                     polled.insert(label);
                     continue;
                 }
                 self.progress += 1;
+                is_active = true;
                 since = Instant::now();
                 sleep = Duration::ZERO;
 
@@ -66,10 +72,16 @@ impl Actors<'_, '_> {
                 // Its job has ended. It is idle only if it now finds no other.
                 self.testbed.gate().end_job(slot);
                 has_job = false;
+                has_ended_job = true;
+                is_active = is_quiet;
                 since = Instant::now();
                 sleep = Duration::ZERO;
             }
-            if !has_job && self.is_idle(slot, since.elapsed(), sleep, &polled) {
+            let is_done =
+                !is_active && self.is_drained(slot).await? && self.is_prompt(slot, has_ended_job);
+            // A job may have arrived meanwhile.
+            has_job |= self.traffic.borrow().clients[slot].has_job;
+            if is_done || !has_job && self.is_idle(slot, since.elapsed(), sleep, &polled) {
                 self.idle_at[slot] = Some(self.progress);
                 return Ok(State::Waiting);
             }
@@ -78,23 +90,97 @@ impl Actors<'_, '_> {
                 self.record_once(Event::Stalled(slot));
                 return Ok(State::Waiting);
             }
+            let is_logging_in = has_job && self.traffic.borrow().clients[slot].pending_logins > 0;
             let waited = Instant::now();
             if let Some(poll) =
                 self.find_step(slot, |it| it.stage == Stage::Held && it.is_poll && !has_job)
             {
                 self.send(poll);
+                // The gate lets only one of its threads fetch at a time.
+                let label = self.traffic.borrow().steps[poll].statement.label();
+                while let Some(fetch) = self.find_step(slot, |it| {
+                    it.stage == Stage::Held
+                        && it.statement.is_blocking()
+                        && it.statement.label() == label
+                }) {
+                    self.send(fetch);
+                }
                 self.await_change(slot, Duration::ZERO).await?;
             } else if self.find_step(slot, |it| it.stage == Stage::Answered).is_none() {
-                self.await_change(slot, waits::TICK).await?;
+                // Without a job, a worker mostly falls asleep at once.
+                let tick = if has_job {
+                    self.timing.idle().saturating_sub(sleep)
+                } else {
+                    since.elapsed()
+                };
+                self.await_change(slot, tick.clamp(waits::FIRST_TICK, waits::TICK)).await?;
                 if !has_job && self.polls_slowly() {
                     self.poll_wait += waited.elapsed();
                 }
             }
-            // Time spent waiting for a core is no sleep, so a loaded machine does not end a job.
-            if self.is_asleep(slot) {
+            // Time spent waiting for a core or a login is no sleep, so a loaded machine does not end a job.
+            if !is_logging_in && self.is_asleep(slot) {
                 sleep += waited.elapsed().min(2 * waits::TICK);
             }
         }
+    }
+
+    /// Whether a worker has no job, and Redis reports that each of its fetches waits. Its queues are
+    /// then empty, because Redis serves a blocked client before it runs another command.
+    async fn is_drained(&mut self, slot: Slot) -> Fallible<bool> {
+        let Some(fetches) = self.pending_fetches(slot) else { return Ok(false) };
+        for session in &fetches {
+            if !self.testbed.is_waiting(*session).await? {
+                return Ok(false);
+            }
+        }
+        if self.pending_fetches(slot) != Some(fetches) || !self.is_asleep(slot) {
+            return Ok(false);
+        }
+        // Both workers wait at the same queues.
+        for worker in Slot::WORKERS {
+            let client = &self.traffic.borrow().clients[worker];
+            if client.blocked > 0 && !client.has_job {
+                self.drained_at[worker] = Some(self.progress);
+            }
+        }
+        Ok(true)
+    }
+
+    /// The connections of a worker's blocking fetches, if it has nothing else in progress.
+    fn pending_fetches(&self, slot: Slot) -> Option<Vec<Option<SessionId>>> {
+        let step = self.find_step(slot, |it| matches!(it.stage, Stage::Held | Stage::Answered));
+        let client = &self.traffic.borrow().clients[slot];
+        let is_busy =
+            step.is_some() || client.has_job || client.transactions + client.pending_logins > 0;
+        let only_fetches = client.blocked > 0 && client.blocked == client.awaited_queues.len();
+        (only_fetches && !is_busy).then(|| client.awaited_queues.values().copied().collect())
+    }
+
+    /// Whether a worker with empty queues needs no further wait.
+    fn is_prompt(&self, slot: Slot, has_ended_job: bool) -> bool {
+        let steps = &self.traffic.borrow().steps;
+        // A job that lost a conflict may back off, which no serial run shows.
+        let last = steps
+            .iter()
+            .rfind(|it| it.slot == slot && !it.is_poll && it.statement.kind != Kind::End);
+        let may_retry =
+            has_ended_job && last.is_some_and(|it| it.reply.is_error() || it.reply.is_empty());
+        self.timing.job_pace == JobPace::Prompt && !self.conditions.is_watched && !may_retry
+    }
+
+    /// A Redis command counts only right after a job, because libraries send their own at any time.
+    fn note_late_job(&mut self, slot: Slot, has_ended_job: bool) {
+        let was_drained = |worker: Slot| self.drained_at[worker] == Some(self.progress);
+        let has_job = |worker: Slot| self.traffic.borrow().clients[worker].has_job;
+        let is_work = |step: &Step| {
+            step.stage == Stage::Held
+                && !step.is_poll
+                && (has_ended_job || step.statement.kind != Kind::Redis)
+        };
+        let has_new_job = Slot::WORKERS.into_iter().any(|it| was_drained(it) && has_job(it));
+        self.has_late_job |=
+            has_new_job || was_drained(slot) && self.find_step(slot, is_work).is_some();
     }
 
     fn polls_slowly(&self) -> bool {
