@@ -70,6 +70,9 @@ pub(crate) struct Violation {
 /// What the servers held after a run.
 #[derive(Debug, Clone, Default, Serialize, Deserialize)]
 pub(crate) struct FinalState {
+    /// The steps may not show that, because a blocking fetch can begin before its run.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_fetched_job: bool,
     pub clock: Clock,
     pub changes: Vec<Change>,
     pub calls: Vec<Call>,
@@ -315,7 +318,7 @@ impl History {
     pub(crate) fn has_job(&self) -> bool {
         let is_work =
             |it: &Step| if it.is_poll { it.has_effect() } else { it.statement.kind != Kind::Redis };
-        self.steps.iter().any(|it| it.slot.is_worker() && is_work(it))
+        self.state.has_fetched_job || self.steps.iter().any(|it| it.slot.is_worker() && is_work(it))
     }
 }
 

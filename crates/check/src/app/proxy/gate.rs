@@ -135,6 +135,8 @@ pub(crate) struct Traffic {
     /// The labels that the idle applications repeat. They are never held.
     pub background: BTreeSet<Label>,
     pub polls: Polls,
+    /// Whether a worker has fetched a job in this run.
+    pub has_fetched_job: bool,
     /// What Redis answers to each of the workers' scripts if there is no job, by hash.
     empty_replies: BTreeMap<String, Vec<u8>>,
     /// Counts the transactions.
@@ -342,6 +344,12 @@ impl Gate {
         });
     }
 
+    pub(super) fn record_fetched_job(&self, slot: Slot) {
+        self.update_silently(|traffic| {
+            traffic.has_fetched_job |= traffic.clients[slot].is_scheduled;
+        });
+    }
+
     pub(crate) fn end_job(&self, slot: Slot) {
         self.update(|traffic| {
             traffic.clients[slot].has_job = false;
@@ -387,6 +395,7 @@ impl Gate {
     pub(crate) fn begin_run(&self) {
         self.update(|traffic| {
             traffic.is_restoring = false;
+            traffic.has_fetched_job = false;
             traffic.exchanges.clear();
             traffic.calls.clear();
             traffic.clients.values_mut().for_each(|client| client.cookies = CookieJar::default());

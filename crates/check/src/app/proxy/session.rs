@@ -323,6 +323,9 @@ impl Session {
         if let Some(slot) = self.slot.filter(|_| is_claim && !reply.is_empty() && !reply.is_error())
         {
             self.gate.begin_job(slot, self.script.take());
+            if self.fetch.is_some() {
+                self.gate.record_fetched_job(slot);
+            }
         }
         let has_found_no_job = self.end_fetch() && reply.is_empty();
         self.count_transaction(in_transaction && (self.has_steps || self.is_pausable()));

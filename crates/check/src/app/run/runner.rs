@@ -333,7 +333,9 @@ impl<'a> Runner<'a> {
 
     async fn read_state(&mut self, run: &History, clock: Clock) -> Fallible<FinalState> {
         let calls = self.testbed.gate().borrow().calls.clone();
+        let has_fetched_job = self.testbed.gate().borrow().has_fetched_job;
         let mut state = FinalState {
+            has_fetched_job,
             clock,
             calls,
             ports: self.testbed.ports(),

@@ -34,7 +34,7 @@ impl Actors<'_, '_> {
         let mut has_ended_job = false;
         loop {
             self.settle().await?;
-            self.note_late_job(slot, has_ended_job);
+            self.note_late_job(slot);
             for index in self.deliver(slot) {
                 let traffic = self.traffic.borrow();
                 let step = &traffic.steps[index];
@@ -47,6 +47,7 @@ impl Actors<'_, '_> {
                 }
                 self.progress += 1;
                 is_active = true;
+                has_ended_job = false;
                 since = Instant::now();
                 sleep = Duration::ZERO;
 
@@ -54,11 +55,7 @@ impl Actors<'_, '_> {
             }
             self.traffic.mark_unchanged();
             if let Some(index) = self.find_step(slot, |it| it.stage == Stage::Held && !it.is_poll) {
-                // A library's rare Redis commands say nothing about the length of a job.
-                if self.traffic.borrow().steps[index].statement.kind != Kind::Redis {
-                    let gap = self.watched_since.take().map_or(sleep, |it| it.elapsed());
-                    self.timing.job_gap = self.timing.job_gap.max(gap);
-                }
+                self.learn_gap(index, sleep, has_ended_job);
                 return Ok(self.offer(slot, index, true));
             }
             let is_blocked =
@@ -125,6 +122,27 @@ impl Actors<'_, '_> {
         }
     }
 
+    /// Learns from a step that follows this much sleep, since the last step or the job's seeming end.
+    fn learn_gap(&mut self, index: StepIndex, sleep: Duration, has_ended_job: bool) {
+        let Traffic { steps, clients, .. } = &*self.traffic.borrow();
+        let Step { slot, statement, .. } = &steps[index];
+        let is_in_job = has_ended_job || clients[*slot].has_job;
+        // A library's rare Redis commands say nothing about the length of a job.
+        let is_known_key = steps[..index.0].iter().any(|it| {
+            let is_own = !it.is_poll && (it.slot == *slot || it.slot.is_operation());
+            is_own && it.statement.keys.iter().any(|key| statement.keys.contains(key))
+        });
+        if statement.kind != Kind::Redis || is_in_job && is_known_key {
+            let gap = self.watched_since.take().map_or(sleep, |it| it.elapsed());
+            self.timing.job_gap = self.timing.job_gap.max(gap);
+        } else if is_in_job
+            && (self.timing.job_pace != JobPace::Prompt || self.conditions.is_watched)
+        {
+            // In another run, it might come just too late.
+            self.has_late_job |= has_ended_job || sleep > self.timing.idle() / 2;
+        }
+    }
+
     /// Whether a worker has no job, and Redis reports that each of its fetches waits. Its queues are
     /// then empty, because Redis serves a blocked client before it runs another command.
     async fn is_drained(&mut self, slot: Slot) -> Fallible<bool> {
@@ -169,14 +187,12 @@ impl Actors<'_, '_> {
         self.timing.job_pace == JobPace::Prompt && !self.conditions.is_watched && !may_retry
     }
 
-    /// A Redis command counts only right after a job, because libraries send their own at any time.
-    fn note_late_job(&mut self, slot: Slot, has_ended_job: bool) {
+    /// A Redis command does not count, because libraries send their own at any time.
+    fn note_late_job(&mut self, slot: Slot) {
         let was_drained = |worker: Slot| self.drained_at[worker] == Some(self.progress);
         let has_job = |worker: Slot| self.traffic.borrow().clients[worker].has_job;
         let is_work = |step: &Step| {
-            step.stage == Stage::Held
-                && !step.is_poll
-                && (has_ended_job || step.statement.kind != Kind::Redis)
+            step.stage == Stage::Held && !step.is_poll && step.statement.kind != Kind::Redis
         };
         let has_new_job = Slot::WORKERS.into_iter().any(|it| was_drained(it) && has_job(it));
         self.has_late_job |=
