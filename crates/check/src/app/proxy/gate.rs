@@ -647,6 +647,16 @@ impl Traffic {
         (self.run == ticket.run).then(|| &self.steps[ticket.index])
     }
 
+    /// Whether a step is a Redis transaction that begins like one of an idle worker. A heartbeat
+    /// has further commands, and so another label, while it lists a running job.
+    pub(crate) fn is_heartbeat(&self, step: &Step) -> bool {
+        let Some(start) = step.statement.commands.get(..2) else { return false };
+        let mut polls = self.polls.labels.iter().filter_map(|label| self.worker_idle.0.get(label));
+        step.slot.is_worker()
+            && step.statement.is_redis_transaction()
+            && polls.any(|poll| poll.statement.commands.starts_with(start))
+    }
+
     fn admit(&mut self, mut step: Step) -> Admission {
         let label = step.statement.label();
         let client = &self.clients[step.slot];

@@ -22,7 +22,7 @@ use crate::{
             table,
         },
         project::{ignored_data::Ignored, operation_pair::OperationPair, settings::Project},
-        proxy::direct_access::Bypass,
+        proxy::{direct_access::Bypass, gate::Traffic},
         run::{
             actors::{Actors, Conditions, OperationState, Performed},
             calibration::Calibration,
@@ -361,7 +361,7 @@ impl<'a> Runner<'a> {
             return Ok(state);
         }
 
-        let mut own = cache_keys(run);
+        let mut own = cache_keys(run, &self.testbed.commands.gate.borrow());
         own.retain(|(_, key)| !self.ignored.has_key(key));
         state.has_unread_keys = own.len() > KEYS_MAX;
         let known = &mut self.calibration.keys;
@@ -427,11 +427,11 @@ async fn ending(operation: &OperationState) -> Ending {
 }
 
 /// The Redis keys that operations overwrite, or read and then change.
-fn cache_keys(run: &History) -> BTreeSet<KeyId> {
+fn cache_keys(run: &History, traffic: &Traffic) -> BTreeSet<KeyId> {
     let mut read: BTreeSet<(Slot, KeyId)> = BTreeSet::new();
     let mut keys = BTreeSet::new();
 
-    for (_, step) in run.performed() {
+    for (_, step) in run.performed().filter(|(_, step)| !traffic.is_heartbeat(step)) {
         for (name, key) in &step.statement.commands {
             let key = (step.database, key.clone());
             if is_redis_read(name) {
