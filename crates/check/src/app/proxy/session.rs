@@ -319,7 +319,8 @@ impl Session {
     ) -> Result<(), Closed> {
         self.report_direct_access(in_transaction);
         let is_lost = self.must(Tampering::LoseReply);
-        let is_claim = mem::take(&mut self.is_claim);
+        // A fetch may have begun before the polls were known.
+        let is_claim = mem::take(&mut self.is_claim) || self.fetch.is_some();
         if let Some(slot) = self.slot.filter(|_| is_claim && !reply.is_empty() && !reply.is_error())
         {
             self.gate.begin_job(slot, self.script.take());

@@ -127,6 +127,7 @@ impl Actors<'_, '_> {
         let Traffic { steps, clients, .. } = &*self.traffic.borrow();
         let Step { slot, statement, .. } = &steps[index];
         let is_in_job = has_ended_job || clients[*slot].has_job;
+        self.has_late_job |= has_ended_job;
         // A library's rare Redis commands say nothing about the length of a job.
         let is_known_key = steps[..index.0].iter().any(|it| {
             let is_own = !it.is_poll && (it.slot == *slot || it.slot.is_operation());
@@ -139,7 +140,7 @@ impl Actors<'_, '_> {
             && (self.timing.job_pace != JobPace::Prompt || self.conditions.is_watched)
         {
             // In another run, it might come just too late.
-            self.has_late_job |= has_ended_job || sleep > self.timing.idle() / 2;
+            self.has_late_job |= sleep > self.timing.idle() / 2;
         }
     }
 
