@@ -38,10 +38,14 @@ pub(crate) struct Diagnosis {
     pub culprits: Vec<StepIndex>,
     /// All steps of the conflict.
     pub steps: BTreeSet<StepIndex>,
+    /// The steps that identify it in `locklab-accepted.toml`.
+    pub conflicting_steps: Vec<StepIndex>,
     /// The cycle that the explanation describes, if it has one.
     pub cycle: Vec<Dependency>,
     /// The step that opens the race window, if that was measured.
     pub opener: Option<StepIndex>,
+    /// Where the measurement begins.
+    pub likely_opener: Option<StepIndex>,
     /// Every read that has missed a write.
     pub stale_reads: Vec<StepIndex>,
     /// The differences of the harm, the gravest first.
@@ -54,14 +58,6 @@ pub(crate) struct Diagnosis {
 impl Diagnosis {
     pub(crate) fn advice(&self) -> Option<&Advice> {
         self.explanation.as_ref()?.advice.as_ref()
-    }
-
-    /// The steps that conflict. Findings with the same statements here have one cause.
-    pub(crate) fn conflicting_steps(&self) -> Vec<StepIndex> {
-        match self.cycle[..] {
-            [] => self.culprits.clone(),
-            _ => self.cycle.iter().flat_map(|edge| [edge.from, edge.to]).collect(),
-        }
     }
 }
 
@@ -85,6 +81,16 @@ pub(crate) fn diagnose(
     let has_cycle = !run.plan.pauses.is_empty() && harm.verdict != Verdict::Deadlock;
     let cycle = has_cycle.then(|| blame::cycle(failed)).flatten();
     let (anomaly, explanation) = anomalies::detect(failed, cycle).unzip();
+    let cycle = cycle.filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
+    let likely_opener = cycle.map(|cycle| cycle.out.from);
+    let conflicting_steps = match (cycle, &explanation) {
+        (Some(cycle), _) => cycle.steps().to_vec(),
+        (_, Some(explanation)) => [opener.as_slice(), &explanation.culprits].concat(),
+        (None, None) => [opener.as_slice(), &unexplained(failed, baseline).0].concat(),
+    };
+
+    let (anomaly, explanation) =
+        anomalies::refine(failed, anomaly).or(anomaly.zip(explanation)).unzip();
     let cycle = cycle.filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
     let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
     let (mut culprits, mut steps) = match &explanation {
@@ -123,8 +129,10 @@ pub(crate) fn diagnose(
         explanation,
         culprits,
         steps,
+        conflicting_steps,
         cycle,
         opener,
+        likely_opener,
         stale_reads,
         differences,
         other_order,

@@ -106,7 +106,6 @@ enum Detector {
 }
 
 const RETRIES: &[Verdict] = &[Verdict::Retry, Verdict::Repeat];
-const FAILURES: &[Verdict] = &[Verdict::Error, Verdict::Leftover];
 const LOSSES: &[Verdict] = &[Verdict::LostEvent, Verdict::PartialLoss];
 
 /// The first row that matches explains a finding, so a specific one comes before a general one.
@@ -114,11 +113,10 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::UnrecognizedRepeat, InRun(RETRIES, failures::unrecognized_repeat)),
     (Anomaly::PartialCommit, InRun(RETRIES, failures::interrupted_attempt)),
     (Anomaly::SwallowedError, InRun(LOSSES, failures::swallowed_error)),
-    (Anomaly::MissingRetry, InRun(FAILURES, deadlock::missing_retry)),
+    (Anomaly::MissingRetry, InRun(&[Verdict::Error], deadlock::missing_retry)),
     (Anomaly::PartialCommit, InRun(&[Verdict::Leftover], failures::partial_commit)),
-    (Anomaly::BusyLock, InRun(FAILURES, locks::unhandled_refusal)),
     (Anomaly::CheckThenAct, InRun(&[Verdict::Error], failures::duplicate_object)),
-    (Anomaly::ExpiredLock, InRun(&[Verdict::LeaseExpired, Verdict::Error], locks::expired)),
+    (Anomaly::ExpiredLock, InRun(&[Verdict::LeaseExpired], locks::expired)),
     (Anomaly::LockOrder, InRun(&[Verdict::InsertOrder], deadlock::opposite_inserts)),
     (Anomaly::GapLock, InDeadlock(deadlock::gap_lock)),
     (Anomaly::LockUpgrade, InDeadlock(deadlock::lock_upgrade)),
@@ -152,7 +150,6 @@ const ANOMALIES: &[(Anomaly, Detector)] = &[
     (Anomaly::LostUpdate, OfStaleWrite(stale_read::lost_update)),
     (Anomaly::CheckThenAct, OfStaleWrite(stale_read::check_then_act)),
     (Anomaly::WriteSkew, InRun(&[Verdict::Race], failures::overlapping_calls)),
-    (Anomaly::CheckThenAct, InRun(&[Verdict::Race], stale_key::repeated_write)),
 ];
 
 pub(super) fn detect(run: FailedRun<'_>, cycle: Option<Cycle>) -> Option<(Anomaly, Explanation)> {
@@ -170,4 +167,23 @@ pub(super) fn detect(run: FailedRun<'_>, cycle: Option<Cycle>) -> Option<(Anomal
         }
     };
     ANOMALIES.iter().find_map(|(anomaly, detector)| Some((*anomaly, explain(detector)?)))
+}
+
+/// A better explanation than the `detected` one. The table's rows decide which statements stored
+/// entries of `locklab-accepted.toml` have, so a new detector that blames others belongs here.
+pub(super) fn refine(
+    run: FailedRun<'_>,
+    detected: Option<Anomaly>,
+) -> Option<(Anomaly, Explanation)> {
+    let busy = || Some((Anomaly::BusyLock, locks::unhandled_refusal(run)?));
+    let aborted = || Some((Anomaly::MissingRetry, deadlock::missing_retry(run)?));
+    match (run.harm.verdict, detected) {
+        (Verdict::Leftover, Some(Anomaly::PartialCommit)) => aborted(),
+        (Verdict::Leftover, _) => aborted().or_else(busy),
+        (Verdict::Error, _) => {
+            busy().or_else(|| Some((Anomaly::ExpiredLock, locks::expired(run)?)))
+        }
+        (Verdict::Race, None) => Some((Anomaly::CheckThenAct, stale_key::repeated_write(run)?)),
+        _ => None,
+    }
 }

@@ -182,11 +182,13 @@ pub(super) fn lock_upgrade(
 pub(super) fn missing_retry(
     run @ FailedRun { timeline, .. }: FailedRun<'_>,
 ) -> Option<Explanation> {
-    let is_abort = |it: &StepIndex| {
-        matches!(timeline[*it].reply.conflict(), Some(Conflict::Serialization | Conflict::Deadlock))
+    let is_leftover = run.harm.verdict == Verdict::Leftover;
+    let is_abort = |it: &StepIndex| match timeline[*it].reply.conflict() {
+        Some(Conflict::Deadlock) => is_leftover,
+        conflict => conflict == Some(Conflict::Serialization),
     };
     let failure = timeline.all().find(is_abort)?;
-    let is_fatal = if run.harm.verdict == Verdict::Leftover {
+    let is_fatal = if is_leftover {
         // A retry would not undo a write that the operation skips when it comes second.
         let stays =
             |it| timeline.is_lasting(it) && run.is_harmful(it) && run.is_skipped_serially(it);

@@ -35,7 +35,7 @@ pub(crate) fn of(
         verdict: harm.verdict,
         differences: subjects(harm),
         former_harms: former_harms.iter().map(|harm| (harm.verdict, subjects(harm))).collect(),
-        statements: summaries(&diagnosis.conflicting_steps()),
+        statements: summaries(&diagnosis.conflicting_steps),
         read: diagnosis.opener.map(|step| summary(&run.steps[step].statement)),
         stale_reads: summaries(&diagnosis.stale_reads),
         run_statements: run.steps.iter().map(|step| summary(&step.statement)).collect(),

@@ -143,7 +143,7 @@ impl Bisection<'_, '_> {
     /// The pauses around the likeliest read come first, because two runs then mostly suffice.
     fn next_probe(&self, order: &Plan, groups: &[Vec<Pause>], window: Option<&Window>) -> usize {
         let Finding { run, diagnosis, .. } = self.finding;
-        let guess = diagnosis.cycle.first().and_then(|edge| run.id_of(edge.from));
+        let guess = diagnosis.likely_opener.and_then(|step| run.id_of(step));
         let before_guess = groups.iter().position(|group| group.last() == guess.as_ref());
         let after_guess = window.filter(|window| Some(window.opener) == guess).map(|_| 0);
         let known = || groups.iter().rposition(|group| self.known(order, group).is_some());
