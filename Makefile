@@ -1,8 +1,42 @@
-.PHONY: help install-run install-build install-backends install-servers install-browser install-kubernetes install-compose install-test install-test-all \
-  install-current install-check install-examples install-bench run run-all dashboards dashboards-down servers binary build test-build test test-slow test-current test-all \
-  test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases test-client-cases test-kind-cases test-other-cases test-files case record-case \
-  test-current-cases test-nemesis test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check test-image nemesis \
-  packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases bench-scaling
+help: ## list the targets
+	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' Makefile | expand -t 24
+
+# Without etcd and ZooKeeper, the first build is shorter. Once either backend is
+# requested, they are included in every later build.
+ALL := $(strip $(EMBED)$(LOCKLAB_EMBED)$(ETCD_ENDPOINTS)$(ZOOKEEPER_HOSTS)$(wildcard target/release/.all))
+
+QUICK := --release --locked --package locklab --config scripts/quick-build.toml
+# `make binary` also optimizes the checkers. Later builds keep that, so that they do not replace its binary.
+QUICK += $(if $(filter binary,$(MAKECMDGOALS))$(wildcard target/release/.optimized),--config scripts/optimized-check.toml)
+
+run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
+	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
+
+# Only the command line sets this: a variable in the environment must not skip tests.
+ONLY :=
+# The slow tests are compiled only if some will run.
+export TEST_FEATURES ?= $(if $(ONLY)$(filter test-all,$(MAKECMDGOALS)),slow-tests)
+test: install-build ## run unit tests and most integration tests, on real servers. ONLY selects any test by name
+	@# Installs mostly wait for downloads, so they run beside the compiler.
+	@printf '%s\n' install-test test-build | xargs -n 1 -P 2 $(MAKE) --no-print-directory --old-file=install-build
+	@scripts/test '$(ONLY)'
+
+binary: $(if $(ALL),install-build,install-run) ## build target/release/locklab as `make run` does, and also optimize `check-app`
+	cargo build $(QUICK) $(if $(ALL),,--no-default-features)
+	@touch target/release/.optimized
+
+build: install-build ## build target/release/locklab with all features, which etcd and ZooKeeper need
+	cargo build $(QUICK)
+	@touch target/release/.all
+
+dashboards: ## start Prometheus and Grafana in Docker, for the server of `make run`
+	@scripts/dashboards
+
+dashboards-down: ## stop them
+	@scripts/dashboards down
+
+include scripts/install.mk
+
 # Only one apt-get at a time.
 .NOTPARALLEL:
 
@@ -22,170 +56,6 @@ export RUST_BACKTRACE := 0
 export CARGO_PROFILE_DEV_DEBUG ?= $(if $(filter 0,$(RUST_BACKTRACE)),false,line-tables-only)
 export CARGO_INCREMENTAL ?= 0
 
-help: ## list the targets
-	@sed -n 's/^\([a-z-]*\):.*## /  make \1\t/p' Makefile | expand -t 24
-
-# Dependencies of the other targets. Recommended packages are not installed, so those that are needed
-# are listed. scripts/bare-machine checks that the list is complete.
-install-run:
-	@scripts/need cc build-essential
-	@command -v valkey-server >/dev/null || scripts/need redis-server redis-server
-
-# Building needs nothing more than running does.
-install-build: install-run
-
-# The backends of all strategies, and libfaketime for clock steps.
-install-backends: install-build
-	@scripts/need redis-server redis-server
-	@scripts/need etcd etcd-server
-	@scripts/need java default-jre-headless
-	@scripts/need /usr/share/java/zookeeper.jar zookeeper
-	@ls /usr/lib/postgresql/*/bin/initdb >/dev/null 2>&1 || scripts/need initdb postgresql
-	@scripts/mysql
-	@ls /usr/lib/*/faketime/libfaketime.so.1 >/dev/null 2>&1 || scripts/need - libfaketime
-
-# Also rebuilds the binary of `make run`, which lacks the clients of etcd and ZooKeeper.
-install-servers: install-backends
-	@[ ! -x target/release/locklab ] || [ -e target/release/.all ] || $(MAKE) build
-
-# The browser and its driver, for page tests.
-install-browser:
-	@scripts/need chromium chromium
-	@scripts/need chromedriver chromium-driver
-
-# Tools that render and validate deploy/kubernetes.
-install-kubernetes:
-	@scripts/kubectl
-	@scripts/k6
-	@scripts/pypi kubernetes_validate kubernetes-validate==1.37.0
-
-# Tools that run docker-compose.yml.
-install-compose: install-backends
-	@scripts/need dockerd docker.io
-	@scripts/need docker-compose docker-compose
-	@scripts/conda-forge .venv/bin/docker-compose docker-compose https://docs.docker.com/compose/install/
-	@scripts/need curl curl
-	@scripts/need socat socat
-	@scripts/need ip iproute2
-	@scripts/need prometheus prometheus
-	@scripts/k6
-	@scripts/pypi yaml pyyaml==6.0.3
-
-# Nothing of conda-forge: `make test` runs on a plain Debian.
-install-test: install-backends install-browser
-	@scripts/need etcdctl etcd-client
-	@scripts/need javac default-jdk-headless
-	@scripts/need /usr/share/java/curator-recipes.jar libcurator-recipes-java
-	@scripts/need pgbouncer pgbouncer
-	@scripts/need ip iproute2
-	@scripts/need prometheus prometheus
-	@scripts/need curl curl
-	@scripts/need jq jq
-	@scripts/need ps procps
-	@scripts/need git git
-	@scripts/pypi redis redis==8.1.0
-	@scripts/pypi redlock redlock-py==1.0.8
-	@scripts/pypi kazoo kazoo==2.11.0
-
-# The lock libraries and database clients that the slow tests of `locklab check` and `check-app` run.
-install-check:
-	@scripts/need php php-cli
-	@php -m | grep -qx redis || scripts/need - php-redis
-	@scripts/need /usr/share/php/Illuminate/Cache php-illuminate-cache
-	@scripts/need /usr/share/php/Illuminate/Redis php-illuminate-redis
-	@scripts/need /usr/share/php/Illuminate/Foundation php-laravel-framework
-	@scripts/need /usr/share/php/Symfony/Component/Lock php-symfony-lock
-	@scripts/pypi redis redis==8.1.0
-	@scripts/pypi redis_lock python-redis-lock==4.0.1
-	@scripts/pypi limits limits==5.8.0
-	@scripts/need curl curl
-	@scripts/need psql postgresql-client
-	@scripts/need mariadb-dump mariadb-client
-	@scripts/pypi django Django==5.2.20
-	@scripts/pypi psycopg 'psycopg[binary]==3.3.11'
-	@scripts/pypi pymysql 'PyMySQL[rsa]==1.2.4'
-	@scripts/pypi celery celery==5.5.3
-	@scripts/pypi websockets websockets==17.4
-	@scripts/npm
-
-# The languages, libraries and applications that only the daily tests run.
-install-examples:
-	@scripts/need ruby ruby
-	@ruby -e 'require "redis"' 2>/dev/null || scripts/need - ruby-redis
-	@scripts/need go golang-go
-	@scripts/need /usr/share/gocode/src/gopkg.in/redis.v5 golang-gopkg-redis.v5-dev
-	@scripts/need javac default-jdk-headless
-	@scripts/pypi aioredlock aioredlock==0.7.3
-	@scripts/pypi dramatiq dramatiq==2.2.1
-	@scripts/pypi huey huey==3.5.5
-	@scripts/pypi flask.app Flask==3.1.3
-	@scripts/pypi fastapi fastapi==0.169.1
-	@scripts/pypi uvicorn uvicorn==0.58.0
-	@scripts/pypi gunicorn gunicorn==23.0.0
-	@scripts/pypi asyncpg asyncpg==0.32.0
-	@scripts/pypi psycopg2 psycopg2-binary==2.9.13
-	@scripts/pypi tooz tooz==9.2.0
-	@scripts/pypi schemathesis schemathesis==4.32.5
-	@ruby -e 'gem "sidekiq"' 2>/dev/null || scripts/need - ruby-sidekiq
-	@ruby -e 'gem "railties"' 2>/dev/null || scripts/need - ruby-railties
-	@ruby -e 'gem "puma"' 2>/dev/null || scripts/need - puma
-	@scripts/need bundle ruby-bundler
-	@ruby -e 'gem "webrick"' 2>/dev/null || scripts/need - ruby-webrick
-	@ruby -e 'gem "activerecord"' 2>/dev/null || scripts/need - ruby-activerecord
-	@ruby -e 'gem "pg"' 2>/dev/null || scripts/need - ruby-pg
-	@ruby -e 'gem "mysql2"' 2>/dev/null || scripts/need - ruby-mysql2
-	@scripts/need php php-cli
-	@scripts/need /usr/share/php/Illuminate/Foundation php-laravel-framework
-	@scripts/need /usr/share/php/Illuminate/Database php-illuminate-database
-	@php -m | grep -qx pdo_pgsql || scripts/need - php-pgsql
-	@php -m | grep -qx pdo_mysql || scripts/need - php-mysql
-	@scripts/oscar
-
-install-test-all: install-test install-kubernetes install-check
-	@scripts/k6
-	@scripts/need shellcheck shellcheck
-	@scripts/pypi ruff ruff==0.17.5
-	@scripts/pypi mypy mypy==2.4.1
-	@scripts/pypi django_stubs_ext django-stubs==5.2.9
-	@scripts/conda-forge oxlint oxlint=1.2.0 https://oxc.rs/docs/guide/usage/linter.html
-	@scripts/conda-forge actionlint actionlint https://github.com/rhysd/actionlint
-	@scripts/conda-forge cargo-deny cargo-deny=0.19.0 https://embarkstudios.github.io/cargo-deny/
-
-# Current server versions, in .venv but not in PATH.
-install-current: install-backends
-	@scripts/test-current install
-
-install-bench: install-build
-	@scripts/need redis-server redis-server
-	@scripts/need wrk wrk
-	@scripts/need jq jq
-	@scripts/need curl curl
-
-# Without etcd and ZooKeeper, the first build is shorter. Once either backend is
-# requested, they are included in every later build.
-ALL := $(strip $(EMBED)$(LOCKLAB_EMBED)$(ETCD_ENDPOINTS)$(ZOOKEEPER_HOSTS)$(wildcard target/release/.all))
-
-QUICK := --release --locked --package locklab --config scripts/quick-build.toml
-# `make binary` also optimizes the checkers. Later builds keep that, so that they do not replace its binary.
-QUICK += $(if $(filter binary,$(MAKECMDGOALS))$(wildcard target/release/.optimized),--config scripts/optimized-check.toml)
-
-run: $(if $(ALL),build) $(if $(EMBED),install-servers,install-run) ## build and start Locklab on 127.0.0.1:8080, with an embedded Redis. SERVERS=3 starts three processes, EMBED=all all backends
-	cargo run $(QUICK) $(if $(ALL),,--no-default-features) -- $(if $(SERVERS),--servers $(SERVERS)) $(if $(EMBED),--embed '$(EMBED)')
-
-binary: $(if $(ALL),install-build,install-run) ## build target/release/locklab as `make run` does, and also optimize `check-app`
-	cargo build $(QUICK) $(if $(ALL),,--no-default-features)
-	@touch target/release/.optimized
-
-build: install-build ## build target/release/locklab with all features, which etcd and ZooKeeper need
-	cargo build $(QUICK)
-	@touch target/release/.all
-
-dashboards: ## start Prometheus and Grafana in Docker, for the server of `make run`
-	@scripts/dashboards
-
-dashboards-down: ## stop them
-	@scripts/dashboards down
-
 # Former target names.
 run-all:
 	$(MAKE) run EMBED=all
@@ -204,15 +74,6 @@ test test-slow test-required $(EXHAUSTIVE): export LOCKLAB_TEST_BINARY_IS_BUILT 
 test-build: install-build
 	cargo test --quiet --locked --workspace --no-run --features=$(TEST_FEATURES)
 
-# Only the command line sets this: a variable in the environment must not skip tests.
-ONLY :=
-# The slow tests are compiled only if some will run.
-export TEST_FEATURES ?= $(if $(ONLY)$(filter test-all,$(MAKECMDGOALS)),slow-tests)
-test: install-build ## run unit tests and most integration tests, on real servers. ONLY selects any test by name
-	@# Installs mostly wait for downloads, so they run beside the compiler.
-	@printf '%s\n' install-test test-build | xargs -n 1 -P 2 $(MAKE) --no-print-directory --old-file=install-build
-	@scripts/test '$(ONLY)'
-
 test-all: install-test-all test test-slow ## run `make test` and `make test-slow`
 
 test-slow: install-test-all ## run the slow tests
@@ -224,21 +85,6 @@ test-required: install-test-all ## run the slow tests that every change must pas
 test-exhaustive: $(EXHAUSTIVE) ## run the daily and weekly tests: more seeds, libraries and variants
 
 $(EXHAUSTIVE): install-test-all install-examples
-test-variants:
-	@scripts/test-stage $@
-test-check:
-	@scripts/test-stage $@
-test-check-app:
-	@scripts/test-stage $@
-test-cases:
-	@scripts/test-stage $@
-test-client-cases:
-	@scripts/test-stage $@
-test-kind-cases:
-	@scripts/test-stage $@
-test-other-cases:
-	@scripts/test-stage $@
-test-files:
 	@scripts/test-stage $@
 
 case record-case: install-backends install-check install-examples test-build
@@ -364,3 +210,10 @@ bench-scaling: install-backends ## find each strategy's bottleneck, and compare 
 	@scripts/k6
 	$(BENCH_TOOLS)
 	target/$(PROFILE)/scaling
+
+.PHONY: help run run-all dashboards dashboards-down servers binary build test-build test test-slow test-current \
+  test-all test-required test-exhaustive test-variants test-check test-check-app test-checkers test-cases \
+  test-client-cases test-kind-cases test-other-cases test-files case record-case test-current-cases test-nemesis \
+  test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check \
+  test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases \
+  bench-scaling

@@ -5,7 +5,7 @@ use std::{collections::BTreeSet, fs};
 use clap::Command;
 use locklab::{http, program};
 
-use locklab_test_support::repository::{files, read, root, rules};
+use locklab_test_support::repository::{files, make_targets, root, rules};
 
 /// What the names of Locklab's variables begin with.
 const VARIABLE_PREFIXES: [&str; 7] =
@@ -82,7 +82,7 @@ struct Interface {
     line: Command,
     variables: BTreeSet<String>,
     routes: Vec<String>,
-    makefile: String,
+    targets: Vec<String>,
 }
 
 impl Interface {
@@ -93,7 +93,7 @@ impl Interface {
         let mut variables: BTreeSet<String> = of_flags.map(str::to_owned).collect();
         variables.extend(literals.filter(|it| name(it, "_") == *it).map(str::to_owned));
         let routes = http::description().paths.paths.into_keys().collect();
-        Self { line, variables, routes, makefile: read("Makefile") }
+        Self { line, variables, routes, targets: make_targets() }
     }
 
     /// Whether this command has the flag. Without a command: whether any has it.
@@ -142,7 +142,7 @@ impl Interface {
             let mut command = command;
             match (index % 2 == 1, &words[..]) {
                 (true, ["make", target, ..]) => {
-                    if !self.makefile.contains(&format!("\n{target}:")) {
+                    if !self.targets.iter().any(|it| it == target) {
                         unknown.push(*target);
                     }
                     continue;

@@ -89,15 +89,12 @@ fn every_report_id_matches_a_text_in_the_code() {
 #[test]
 fn public_interface_stays_backward_compatible() {
     let metrics = repository::read("docs/metrics.md");
-    let make = repository::read("Makefile");
     let metrics = metrics.lines().filter(|line| line.starts_with("| `"));
     let metrics = metrics.map(|row| {
         let cells: Vec<&str> = row.split('|').map(str::trim).collect();
         format!("metric {} {} {}", cells[1], cells[2], cells[3])
     });
-    let targets = make.lines().filter_map(|line| line.split_once(':'));
-    let is_target = |name: &&str| name.bytes().all(|it| it.is_ascii_lowercase() || it == b'-');
-    let targets = targets.map(|(name, _)| name).filter(is_target).map(|it| format!("make {it}"));
+    let targets = repository::make_targets().into_iter().map(|it| format!("make {it}"));
     let ids =
         app::report_ids().into_iter().map(|(kind, id)| format!("report check-app {kind} {id}"));
     let now = flags().chain(interface()).chain(reports()).chain(ids).chain(metrics).chain(targets);

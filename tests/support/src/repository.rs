@@ -63,3 +63,20 @@ pub fn rules() -> Vec<Value> {
     }
     rules
 }
+
+/// The targets that `make` has a rule for.
+#[must_use]
+pub fn make_targets() -> Vec<String> {
+    let mut make = std::process::Command::new("make");
+    make.args(["--print-data-base", "--question", "--no-builtin-rules", "help"]);
+    let output = make.current_dir(root()).env_remove("MAKEFLAGS").output().unwrap();
+    let database = String::from_utf8_lossy(&output.stdout);
+    let is_name = |name: &&str| name.bytes().all(|it| it.is_ascii_lowercase() || it == b'-');
+    let target = |entry: &str| {
+        let rule = entry.lines().rfind(|line| line.starts_with(char::is_lowercase))?;
+        let (name, prerequisites) = rule.split_once(':').filter(|(name, _)| is_name(name))?;
+        // `.PHONY` alone makes an entry too.
+        (!prerequisites.is_empty() || entry.contains("\n\t")).then(|| name.to_owned())
+    };
+    database.split("\n\n").filter_map(target).collect()
+}
