@@ -150,19 +150,9 @@ pub(crate) enum JobPace {
     #[default]
     Unknown,
     Prompt,
-    /// That may have been a timer of the queue's library.
-    LateOnce,
+    /// The last run's late work may have been a timer of the queue's library.
+    Doubtful,
     Late,
-}
-
-impl JobPace {
-    pub(crate) fn after_run(self, had_late_job: bool) -> Self {
-        match (self, had_late_job) {
-            (Self::Late, _) | (Self::LateOnce, true) => Self::Late,
-            (_, true) => Self::LateOnce,
-            (_, false) => Self::Prompt,
-        }
-    }
 }
 
 impl Timing {

@@ -113,6 +113,8 @@ pub(crate) struct Actors<'a, 'b> {
     drained_at: EnumMap<Slot, Option<usize>>,
     /// Whether a worker has had work after that, which no step explains.
     has_late_job: bool,
+    /// Whether a Redis command came late that may be a job's, or else its library's.
+    has_late_command: bool,
     /// When everything seemed done, in a watched run.
     watched_since: Option<Instant>,
     /// A worker's entry stays empty.
@@ -157,6 +159,7 @@ impl<'a, 'b> Actors<'a, 'b> {
             idle_at: EnumMap::from_fn(|_| Some(0)),
             drained_at: EnumMap::default(),
             has_late_job: false,
+            has_late_command: false,
             watched_since: None,
             states: Default::default(),
             exited: Vec::new(),
@@ -636,7 +639,7 @@ impl System for Actors<'_, '_> {
                 let is_watched =
                     self.conditions.is_watched && (self.progress > 0 || self.conditions.is_warm_up);
                 if !is_watched || since.elapsed() >= waits::LATE_WORK {
-                    self.timing.job_pace = self.timing.job_pace.after_run(self.has_late_job);
+                    self.learn_pace();
                     return Ok(None);
                 }
             }

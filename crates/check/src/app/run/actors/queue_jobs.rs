@@ -122,25 +122,36 @@ impl Actors<'_, '_> {
         }
     }
 
+    /// Ends a run. Only one with a job can clear a doubt.
+    pub(super) fn learn_pace(&mut self) {
+        self.timing.job_pace = match self.timing.job_pace {
+            JobPace::Late => JobPace::Late,
+            JobPace::Doubtful if self.has_late_job => JobPace::Late,
+            JobPace::Doubtful if !self.traffic.borrow().has_fetched_job => JobPace::Doubtful,
+            _ if self.has_late_job || self.has_late_command => JobPace::Doubtful,
+            _ => JobPace::Prompt,
+        };
+    }
+
     /// Learns from a step that follows this much sleep, since the last step or the job's seeming end.
     fn learn_gap(&mut self, index: StepIndex, sleep: Duration, has_ended_job: bool) {
         let Traffic { steps, clients, .. } = &*self.traffic.borrow();
         let Step { slot, statement, .. } = &steps[index];
         let is_in_job = has_ended_job || clients[*slot].has_job;
-        self.has_late_job |= has_ended_job;
         // A library's rare Redis commands say nothing about the length of a job.
         let is_known_key = steps[..index.0].iter().any(|it| {
             let is_own = !it.is_poll && (it.slot == *slot || it.slot.is_operation());
             is_own && it.statement.keys.iter().any(|key| statement.keys.contains(key))
         });
         if statement.kind != Kind::Redis || is_in_job && is_known_key {
+            self.has_late_job |= has_ended_job;
             let gap = self.watched_since.take().map_or(sleep, |it| it.elapsed());
             self.timing.job_gap = self.timing.job_gap.max(gap);
         } else if is_in_job
             && (self.timing.job_pace != JobPace::Prompt || self.conditions.is_watched)
         {
             // In another run, it might come just too late.
-            self.has_late_job |= sleep > self.timing.idle() / 2;
+            self.has_late_command |= has_ended_job || sleep > self.timing.idle() / 2;
         }
     }
 
