@@ -26,7 +26,7 @@ use crate::{
 };
 
 const UNKNOWN_CLIENT: &[u8] = b"-ERR Locklab cannot tell which command opened this connection. \
-    Keep its process in the foreground, or use REDIS_URL\r\n";
+    Keep its process in the foreground, or use REDIS_URL instead\r\n";
 
 /// A connection, and the address of its client.
 type Accepted = (TcpStream, SocketAddr);
