@@ -1,6 +1,6 @@
 """Runs cases of tests/check-app/cases.tsv on real servers, and prints their reports.
 
-With --record, it also saves their runs in tests/check-app/runs/, from which `make test` judges them.
+With --record, it also saves their runs in tests/recorded/runs/, from which `make test` judges them.
 """
 
 import argparse
@@ -22,6 +22,7 @@ import yaml  # type: ignore[import-untyped, unused-ignore]
 
 ROOT = Path(__file__).resolve().parent.parent
 PROGRAMS = ROOT / "tests/check-app"
+RUNS = ROOT / "tests/recorded/runs"
 # A value is written once and then referred to, if its JSON has at least this many characters.
 SHARED_MIN = 40
 # Of a response that is neither an operation's last nor an error, only the start is kept.
@@ -131,7 +132,7 @@ def run(case: Case, binary: Path, records: bool) -> str:
         if result.returncode not in (0, 1, 2):
             sys.exit(f"{case['name']} ended with exit code {result.returncode}: {result.stderr}")
         if records:
-            write_runs(json.load(runs), PROGRAMS / "runs" / f"{case['name']}.yaml")
+            write_runs(json.load(runs), RUNS / f"{case['name']}.yaml")
     heading = f"== {case['name']}: exit code {result.returncode}, expected `{case['verdict']}`"
     return f"{heading}\n{result.stdout or result.stderr}"
 

@@ -65,7 +65,7 @@ async fn assert_report(shop: &Path, flags: &str, name: &str) {
     let output = binary::output(command).await;
     let printed = text(&output.stdout);
     assert_eq!(output.status.code(), Some(1), "{printed}{}", text(&output.stderr));
-    let path = format!("tests/check-app/expected/{name}.txt");
+    let path = format!("tests/recorded/expected/{name}.txt");
     if std::env::var(WRITE).is_ok() {
         fs::write(repository::root().join(&path), &printed).unwrap();
     }
@@ -112,7 +112,7 @@ async fn exhaustive_each_example_races_until_its_fix_is_applied() {
 /// The test above keeps the expected report equal to the real one.
 #[test]
 fn the_manual_shows_the_start_of_the_expected_report() {
-    let expected = repository::read("tests/check-app/expected/django.txt");
+    let expected = repository::read("tests/recorded/expected/django.txt");
     let text = repository::read("docs/check-app.md");
     let (sample, _) = text.split_once("```text\n").unwrap().1.split_once("```").unwrap();
     assert!(sample.lines().count() > 10 && expected.starts_with(sample), "{sample}");

@@ -9,6 +9,7 @@ use serde_json::Value;
 use yaml_serde::Value as Yaml;
 
 pub const PROGRAMS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/check-app");
+pub const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded");
 const ACCEPTED: &str = "locklab-accepted.toml";
 const WIDTH: usize = 100;
 const NARROW_WIDTH: usize = 50;
@@ -62,7 +63,7 @@ impl Case {
     }
 
     pub fn runs(&self) -> Value {
-        let path = format!("{PROGRAMS}/runs/{}.yaml", self.name);
+        let path = format!("{RECORDED}/runs/{}.yaml", self.name);
         let text = match fs::File::open(format!("{path}.gz")) {
             Ok(file) => io::read_to_string(GzDecoder::new(file)),
             Err(_) => fs::read_to_string(path),

@@ -13,7 +13,7 @@ use std::{collections::BTreeSet, env, fs, panic, path::Path};
 
 use locklab_check::app;
 
-use crate::case::{Case, PROGRAMS, Report};
+use crate::case::{Case, RECORDED, Report};
 
 const FILTER: &str = "LOCKLAB_CASES";
 /// The files that each released version wrote, the oldest last.
@@ -43,13 +43,13 @@ fn assert_case(case: &Case) -> Report {
         snapshot += &format!("\nin a narrow terminal:\n{}", report.narrow_text);
     }
     let mut settings = insta::Settings::new();
-    settings.set_snapshot_path(format!("{PROGRAMS}/snapshots"));
+    settings.set_snapshot_path(format!("{RECORDED}/snapshots"));
     settings.set_prepend_module_to_snapshot(false);
     settings.set_omit_expression(true);
     settings.bind(|| insta::assert_snapshot!(name.as_str(), snapshot));
 
     // Users have stored such files, so these are never written again.
-    let paths = ACCEPTED_SUFFIXES.map(|suffix| format!("{PROGRAMS}/accepted/{name}{suffix}"));
+    let paths = ACCEPTED_SUFFIXES.map(|suffix| format!("{RECORDED}/accepted/{name}{suffix}"));
     let mut files = Vec::from_iter(paths.iter().filter_map(|path| fs::read_to_string(path).ok()));
     files.dedup_by_key(|file| entries(file).replace('\n', ""));
     for file in files {
@@ -124,12 +124,12 @@ fn every_saved_file_belongs_to_one_case() {
         ("runs", &[".yaml", ".yaml.gz"]),
         ("snapshots", &[".snap", ".snap.new"]),
     ] {
-        for file in fs::read_dir(Path::new(PROGRAMS).join(folder)).unwrap() {
+        for file in fs::read_dir(Path::new(RECORDED).join(folder)).unwrap() {
             let file = file.unwrap().file_name().into_string().unwrap();
             let name = extensions.iter().find_map(|extension| file.strip_suffix(extension));
             assert!(
                 name.is_some_and(|name| names.contains(name)),
-                "tests/check-app/{folder}/{file} belongs to no case"
+                "tests/recorded/{folder}/{file} belongs to no case"
             );
         }
     }

@@ -14,7 +14,7 @@ use crate::app::model::statement::{
     catalog::Catalog, dialect::Dialect, parsed::Statement, sql_facts::Kind,
 };
 
-const RUNS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/check-app/runs");
+const RUNS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded/runs");
 
 #[derive(Default)]
 struct Facts {
