@@ -89,7 +89,7 @@ $(EXHAUSTIVE): install-test-all install-examples
 
 case record-case: install-backends install-check install-examples test-build
 CASES = scripts/pypi yaml pyyaml==6.0.3 && .venv/bin/python scripts/cases.py
-case: ## run cases of tests/check-app/cases.tsv on real servers, and print their reports. NAME may have a *
+case: ## run cases of tests/fixtures/apps/cases.tsv on real servers, and print their reports. NAME may have a *
 	@$(CASES) '$(NAME)'
 
 record-case: ## run those cases, save their runs, and update their snapshots

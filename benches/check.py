@@ -13,7 +13,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-WORKERS = ROOT / "tests/check"
+WORKERS = ROOT / "tests/fixtures/locks"
 CARD_SECONDS_MAX = 30
 MISTAKES = ["release", "held", "race", "down", "crash", "late-release", "handover", "early-release"]
 # Each lock in handwritten.py, and the verdicts that differ from "pass".

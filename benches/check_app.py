@@ -82,7 +82,7 @@ def django_example(locklab: str, until: str | None) -> float:
 
 def five_operations(locklab: str) -> float:
     """They are correct and share a row, so both binaries run the same schedules."""
-    server = ROOT / "tests/check-app/findings/server.py"
+    server = ROOT / "tests/fixtures/apps/findings/server.py"
     lines = [f"setup = 'python {server} setup'", f"serve = 'python {server} serve'"]
     lines += [f"operations.op{it}.request = 'POST /transfer?{it}'" for it in range(5)]
     with tempfile.TemporaryDirectory() as folder:
@@ -117,7 +117,7 @@ def worker_schedule(locklab: str) -> float:
     command = [locklab, "check-app", "--log=debug", "--budget=20"]
     command += ["--setup=python ../kinds.py setup", "--serve=python celery_shop.py"]
     command += ["--worker=python -m celery -A celery_shop worker", "--", "../buy.sh", "fixed"]
-    lines = timed_lines(command, ROOT / "tests/check-app/workers")
+    lines = timed_lines(command, ROOT / "tests/fixtures/apps/workers")
     times = [at for at, line in lines if ", pauses [" in line]
     return (times[-1] - times[0]) / (len(times) - 1)
 
@@ -186,7 +186,7 @@ def sweep(locklab: str, jobs: int) -> float:
     command = [locklab, "check-app", "--record", f"--jobs={jobs}"]
     command += ["--setup", f"{python} oscar/shop.py setup 20"]
     command += ["--serve", f"{python} oscar/shop.py serve", "--", str(python), "oscar/journey.py"]
-    with closing(timed_lines(command, ROOT / "tests/check-app")) as lines:
+    with closing(timed_lines(command, ROOT / "tests/fixtures/apps")) as lines:
         start = next(at for at, line in lines if "Checking " in line)
         own_before, all_before = cpu_ticks()
         end = next(at for at, line in lines if re.search(r"Searching .*: ([2-9]|\d\d+) of", line))

@@ -1,4 +1,4 @@
-"""Runs cases of tests/check-app/cases.tsv on real servers, and prints their reports.
+"""Runs cases of tests/fixtures/apps/cases.tsv on real servers, and prints their reports.
 
 With --record, it also saves their runs in tests/recorded/runs/, from which `make test` judges them.
 """
@@ -21,7 +21,7 @@ from typing import Any
 import yaml  # type: ignore[import-untyped, unused-ignore]
 
 ROOT = Path(__file__).resolve().parent.parent
-PROGRAMS = ROOT / "tests/check-app"
+PROGRAMS = ROOT / "tests/fixtures/apps"
 RUNS = ROOT / "tests/recorded/runs"
 # A value is written once and then referred to, if its JSON has at least this many characters.
 SHARED_MIN = 40
@@ -149,7 +149,7 @@ def main() -> None:
     names: dict[str, None] = {}
     for pattern in options.names:
         if not (matches := fnmatch.filter(cases, pattern)):
-            parser.error(f"no case matches '{pattern}'. The names are in tests/check-app/cases.tsv")
+            parser.error(f"no case matches '{pattern}'. The names are in tests/fixtures/apps/cases.tsv")
         names |= dict.fromkeys(matches)
     # Each case runs in its own folder.
     binary = options.binary.resolve()

@@ -1,4 +1,4 @@
-//! `locklab check`, run on the workers in `tests/check/`.
+//! `locklab check`, run on the workers in `tests/fixtures/locks/`.
 
 mod docs;
 mod examples;

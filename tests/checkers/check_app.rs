@@ -1,4 +1,4 @@
-//! `locklab check-app`, run on the programs in `tests/check-app/`.
+//! `locklab check-app`, run on the programs in `tests/fixtures/apps/`.
 
 mod accepting;
 mod background;

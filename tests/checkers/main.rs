@@ -1,5 +1,5 @@
 //! The integration tests of `locklab check` and `check-app`. The programs that they check are in
-//! `tests/check/` and `tests/check-app/`.
+//! `tests/fixtures/locks/` and `tests/fixtures/apps/`.
 #![allow(clippy::expect_used, clippy::panic, clippy::unwrap_used, missing_docs)]
 #![cfg_attr(
     not(feature = "slow-tests"),

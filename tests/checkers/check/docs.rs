@@ -122,7 +122,7 @@ async fn exhaustive_the_rows_of_rate_limiters_are_current() {
 }
 
 fn worker(program: &str, file: &str, arguments: &[&str]) -> Vec<String> {
-    let command = [program, &format!("{ROOT}/tests/check/{file}")].map(str::to_owned);
+    let command = [program, &format!("{ROOT}/tests/fixtures/locks/{file}")].map(str::to_owned);
     command.into_iter().chain(arguments.iter().map(|it| (*it).to_owned())).collect()
 }
 
@@ -150,7 +150,8 @@ fn assert_documented(beginnings: &[&str], measured: &[(String, String)]) {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn laravel_without_seconds_never_expires() {
-    let worker = ["php", &format!("{ROOT}/tests/check/laravel.php"), "0"].map(str::to_owned);
+    let worker =
+        ["php", &format!("{ROOT}/tests/fixtures/locks/laravel.php"), "0"].map(str::to_owned);
     let results = results("crash", &[SHORT_PATIENCE], &worker).await;
     assert_eq!(with_verdicts(&results, &["fail"]), ["crash"], "{results:#?}");
 }
@@ -166,8 +167,8 @@ async fn exhaustive_libraries_with_unusual_protocols_can_be_checked() {
         ("dramatiq", &["late-release"]),
         ("huey", &["crash"]),
     ] {
-        let worker =
-            [PYTHON, &format!("{ROOT}/tests/check/libraries.py"), library].map(str::to_owned);
+        let worker = [PYTHON, &format!("{ROOT}/tests/fixtures/locks/libraries.py"), library]
+            .map(str::to_owned);
         // Without a TTL, no release can be late.
         let trials = if library == "huey" { "race,crash" } else { "race,crash,late-release" };
         let results = results(trials, &["--budget=30"], &worker).await;

@@ -104,7 +104,7 @@ fn a_lock_is_not_printed_in_place_of_a_missing_example() {
 async fn the_laravel_example_passes_with_a_cached_config() {
     let folder = tempfile::tempdir().unwrap();
     // A copy, because Laravel writes to bootstrap/cache.
-    let app = format!("{ROOT}/tests/check/laravel-app/.");
+    let app = format!("{ROOT}/tests/fixtures/locks/laravel-app/.");
     run(Command::new("cp").args(["-R", &app]).arg(folder.path()));
     fs::write(folder.path().join("laravel.php"), source("laravel")).unwrap();
     assert_no_mistakes(&in_folder(folder.path(), "php laravel.php")).await;

@@ -15,7 +15,7 @@ const FILE: &str = "locklab-accepted.toml";
 fn project() -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     for name in ["server.py", "locklab.toml"] {
-        let text = repository::read(&format!("tests/check-app/findings/{name}"));
+        let text = repository::read(&format!("tests/fixtures/apps/findings/{name}"));
         fs::write(folder.path().join(name), text).unwrap();
     }
     folder
@@ -106,7 +106,7 @@ async fn a_race_that_is_now_a_leftover_stays_accepted_and_allowed() {
         setup = "psql -Xqc 'CREATE TABLE teams (name text); CREATE TABLE users (name text UNIQUE)'"
         serve = "python sign_up.py"
         operations.join = { request = "POST /graphql", json = { query = "mutation { signUp }" } }"#;
-    let program = include_str!("../../check-app/suites/sign_up.py");
+    let program = include_str!("../../fixtures/apps/suites/sign_up.py");
     let project = TempProject::new(&[("locklab.toml", settings), ("sign_up.py", program)]);
     let (code, output) = project.check("--budget 2 --allow race").await;
     assert!(code == 0 && output.contains("leftover"), "{output}");

@@ -1,4 +1,4 @@
-//! Every program of `tests/check-app/cases.tsv` gets its verdict on real servers.
+//! Every program of `tests/fixtures/apps/cases.tsv` gets its verdict on real servers.
 //! `crates/check/tests/saved_runs/` compares the whole reports, from saved runs.
 
 use std::collections::BTreeSet;
@@ -43,7 +43,7 @@ fn cases(is_selected: fn(&Case) -> bool) -> Vec<Case> {
         let command = format!("cd {folder} && exec locklab check-app --json {arguments}");
         Case { name: name.to_owned(), verdict: verdict.to_owned(), when: when.to_owned(), command }
     };
-    let table = repository::read("tests/check-app/cases.tsv");
+    let table = repository::read("tests/fixtures/apps/cases.tsv");
     table.lines().skip(1).map(case).filter(is_selected).collect()
 }
 
@@ -62,7 +62,7 @@ async fn mismatch(case: &Case) -> Option<String> {
 
 /// Whether a case of `locks/faults.tsv` has the faults in its column `reported`.
 fn has_lock_faults(name: &str, report: &Value) -> bool {
-    let table = repository::read("tests/check-app/locks/faults.tsv");
+    let table = repository::read("tests/fixtures/apps/locks/faults.tsv");
     let mut rows = table.lines().map(|row| Vec::from_iter(row.split('\t')));
     rows.find(|row| row[0] == name).is_none_or(|row| row[2] == lock_faults(report))
 }
@@ -74,7 +74,7 @@ fn has_source_line(name: &str, report: &Value) -> bool {
     };
     let mut lines =
         list(&report["findings"][0], "conflict").iter().flat_map(|it| list(it, "source"));
-    let source = repository::read(&format!("tests/check-app/{file}"));
+    let source = repository::read(&format!("tests/fixtures/apps/{file}"));
     let mut next = |code: &[&str]| {
         lines.next().filter(|it| it["file"] == *file).is_some_and(|it| {
             let line = source.lines().nth(it["line"].as_u64().unwrap() as usize - 1).unwrap();

@@ -33,9 +33,9 @@ async fn a_finding_is_a_failed_case_and_an_annotation_at_its_line() {
     let program = "--setup 'python kinds.py setup' -- python kinds.py stale_row";
     let [output, junit, summary] = on_github(|flag| check_app(&format!("{flag} {program}"))).await;
     let (_, rest) =
-        output.split_once("::error file=tests/check-app/kinds.py,line=").expect(&output);
+        output.split_once("::error file=tests/fixtures/apps/kinds.py,line=").expect(&output);
     let line: usize = rest.split(',').next().unwrap().parse().unwrap();
-    let source = fs::read_to_string(format!("{ROOT}/tests/check-app/kinds.py")).unwrap();
+    let source = fs::read_to_string(format!("{ROOT}/tests/fixtures/apps/kinds.py")).unwrap();
     assert!(
         source.lines().nth(line - 1).unwrap().contains("n FROM counters WHERE id = 2"),
         "{line}"

@@ -1,4 +1,4 @@
-//! `files` loses nothing of the user's. `tests/check-app/files/` has the scenarios and the property test.
+//! `files` loses nothing of the user's. `tests/fixtures/apps/files/` has the scenarios and the property test.
 
 use nix::unistd::geteuid;
 

@@ -17,7 +17,7 @@ async fn assert_fix(variant: &str, kind: &str, [old, new]: [&str; 2]) {
     let fix = &broken["findings"][0]["fix"];
     assert!(code == 1 && fix["status"] == "verified" && fix["tried"] == kind, "{broken:#}");
 
-    let source = repository::read("tests/check-app/kinds.py");
+    let source = repository::read("tests/fixtures/apps/kinds.py");
     assert!(source.contains(old), "{old}");
     let folder = tempfile::tempdir().unwrap();
     let program = folder.path().join("kinds.py");

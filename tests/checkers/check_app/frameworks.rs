@@ -6,7 +6,7 @@ use crate::support::{check_app_command::run, repository, temp_project::TempProje
 
 async fn initialized(framework: &str) -> TempProject {
     let project = TempProject::new(&[]);
-    let source = repository::root().join("tests/check-app/frameworks").join(framework);
+    let source = repository::root().join("tests/fixtures/apps/frameworks").join(framework);
     let init = format!("cp -R '{}/.' . && exec locklab check-app --init", source.display());
     let (code, output) = run(project.shell(&init)).await;
     assert_eq!(code, 0, "{output}");

@@ -22,7 +22,7 @@ async fn failures(folder: &str, arguments: &str) -> BTreeSet<String> {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_brute_force_finds_no_further_failure() {
-    let table = repository::read("tests/check-app/cases.tsv");
+    let table = repository::read("tests/fixtures/apps/cases.tsv");
     let compare = async |line: &str| {
         let [name, .., folder, arguments] = line.split('\t').collect::<Vec<_>>()[..] else {
             panic!("{line}")

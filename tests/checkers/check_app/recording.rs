@@ -1,4 +1,4 @@
-//! `check-app --record`, on real servers. `tests/check-app/recording/scenarios.py` has the scenarios.
+//! `check-app --record`, on real servers. `tests/fixtures/apps/recording/scenarios.py` has the scenarios.
 
 use crate::support::check_app_command::{run, shell};
 

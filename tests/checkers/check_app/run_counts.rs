@@ -13,7 +13,7 @@ use crate::support::{
 /// Checks these paths as operations. Returns the report, and the paths of each run's two requests.
 async fn check(paths: &[String], flags: &str) -> (Value, Vec<Vec<String>>) {
     let folder = tempfile::tempdir().unwrap();
-    let server = repository::root().join("tests/check-app/findings/server.py");
+    let server = repository::root().join("tests/fixtures/apps/findings/server.py");
     let mut project =
         format!("setup = 'python {0} setup'\nserve = 'python {0} serve'\n", server.display());
     for (number, path) in paths.iter().enumerate() {

@@ -16,7 +16,7 @@ const SECRETS: [&str; 6] = ["'admin'", "2Jf5", "7Hq2", "9Tk4", "dXNlcj1h", "5Vb8
 fn project(operation: &str) -> TempProject {
     TempProject::new(&[
         ("locklab.toml", &format!("{PROJECT}{operation}")),
-        ("settings.py", include_str!("../../check-app/secrets/settings.py")),
+        ("settings.py", include_str!("../../fixtures/apps/secrets/settings.py")),
         ("schema.sql", SCHEMA),
         ("body.json", BODY),
     ])

@@ -14,12 +14,12 @@ use crate::support::{
 const WSGIREF: &str = "--serve 'python shop.py'";
 const PUMA: &str = "--serve 'puma -b tcp://127.0.0.1:$PORT'";
 
-/// Checks a program of `tests/check-app/hooks/`, which needs the project's own hooks. Returns the
+/// Checks a program of `tests/fixtures/apps/hooks/`, which needs the project's own hooks. Returns the
 /// marks of its lines, and for each execution its process id or `error`.
 async fn check(path: &str, flags: &str) -> (Vec<String>, BTreeSet<String>) {
     let settings = format!("{COUNTER}operations.bonus.request = 'POST {path}'");
     let project = TempProject::new(&[("locklab.toml", &settings)]);
-    let source = repository::root().join("tests/check-app/hooks");
+    let source = repository::root().join("tests/fixtures/apps/hooks");
     let mut command = project.shell(&format!(
         "cp -R '{}/.' . && exec locklab check-app --json --budget 12 {flags}",
         source.display()

@@ -5,7 +5,7 @@ use locklab_embedded::{mysql, postgres};
 use crate::support::temp_project::TempProject;
 
 fn project() -> TempProject {
-    TempProject::new(&[("shop.py", include_str!("../../check-app/suites/shop.py"))])
+    TempProject::new(&[("shop.py", include_str!("../../fixtures/apps/suites/shop.py"))])
 }
 
 /// `setup` and `suite` are steps of `shop.py`.

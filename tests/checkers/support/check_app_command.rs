@@ -1,4 +1,4 @@
-//! Runs `locklab check-app` on the programs in `tests/check-app/`.
+//! Runs `locklab check-app` on the programs in `tests/fixtures/apps/`.
 
 use std::{env, process::Command};
 
@@ -17,7 +17,7 @@ pub fn shell(script: &str) -> Command {
     let binary = locklab().trim_end_matches("/locklab");
     command.env("PATH", format!("{binary}:{ROOT}/.venv/bin:{}", env::var("PATH").unwrap()));
     command.env("NODE_PATH", format!("{ROOT}/.venv/node/node_modules"));
-    command.env("PYTHONDONTWRITEBYTECODE", "1").current_dir(format!("{ROOT}/tests/check-app"));
+    command.env("PYTHONDONTWRITEBYTECODE", "1").current_dir(format!("{ROOT}/tests/fixtures/apps"));
     command
 }
 

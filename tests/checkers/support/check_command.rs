@@ -29,7 +29,7 @@ pub const SHORT_SEARCH: &str = "--budget=25";
 /// The command line of a lock in `handwritten.py`, with the lease that it takes.
 pub fn handwritten(name: &str, ttl_ms: u32) -> Vec<String> {
     let ttl = format!("TTL_MS={ttl_ms}");
-    let script = format!("{ROOT}/tests/check/handwritten.py");
+    let script = format!("{ROOT}/tests/fixtures/locks/handwritten.py");
     let words = ["env", &ttl, PYTHON, "-IS", &script].into_iter().chain(name.split(' '));
     words.map(str::to_owned).collect()
 }

@@ -32,7 +32,7 @@ pub fn assert_each_kind_is_followed(reports: &[(&Case, Report)]) {
 
 #[test]
 fn the_redis_snippets_are_the_tested_code() {
-    let [page, program] = ["../../docs/redis-fixes.md", "fixes/keys.py"]
+    let [page, program] = ["../../../docs/redis-fixes.md", "fixes/keys.py"]
         .map(|path| fs::read_to_string(format!("{PROGRAMS}/{path}")).unwrap());
     let snippets = Vec::from_iter(page.split("```python\n").skip(1));
     assert!(!snippets.is_empty());

@@ -1,4 +1,4 @@
-//! The rows of `tests/check-app/cases.tsv`, and their saved runs.
+//! The rows of `tests/fixtures/apps/cases.tsv`, and their saved runs.
 
 use std::{env, fs, io, path::Path, slice};
 
@@ -8,7 +8,7 @@ use locklab_check::app::{self, CheckAppArgs, Project};
 use serde_json::Value;
 use yaml_serde::Value as Yaml;
 
-pub const PROGRAMS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/check-app");
+pub const PROGRAMS: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/fixtures/apps");
 pub const RECORDED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/recorded");
 const ACCEPTED: &str = "locklab-accepted.toml";
 const WIDTH: usize = 100;

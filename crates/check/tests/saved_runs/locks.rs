@@ -1,4 +1,4 @@
-//! The faults of Redis locks, against `tests/check-app/locks/faults.tsv`.
+//! The faults of Redis locks, against `tests/fixtures/apps/locks/faults.tsv`.
 
 use std::{collections::BTreeSet, fs};
 

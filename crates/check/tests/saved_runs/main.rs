@@ -1,4 +1,4 @@
-//! Judges the saved runs of every case in `tests/check-app/cases.tsv`, without a server, and
+//! Judges the saved runs of every case in `tests/fixtures/apps/cases.tsv`, without a server, and
 //! compares each report with its snapshot. `LOCKLAB_CASES='dj-* kind-trigger'` selects cases.
 
 #![expect(clippy::unwrap_used, clippy::panic, reason = "the helpers of a test")]
@@ -86,7 +86,7 @@ fn select(cases: &[Case]) -> Vec<&Case> {
     let patterns = Vec::from_iter(patterns.split(' ').map(|it| glob::Pattern::new(it).unwrap()));
     let is_selected = |case: &&Case| patterns.iter().any(|pattern| pattern.matches(&case.name));
     let selected = Vec::from_iter(cases.iter().filter(is_selected));
-    assert!(!selected.is_empty(), "{FILTER} matches no name in tests/check-app/cases.tsv");
+    assert!(!selected.is_empty(), "{FILTER} matches no name in tests/fixtures/apps/cases.tsv");
     selected
 }
 
