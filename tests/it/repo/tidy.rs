@@ -208,6 +208,8 @@ fn links_resolve() {
         "README.md",
         "CHANGELOG.md",
         "CONTRIBUTING.md",
+        "crates/README.md",
+        "tests/README.md",
         "SECURITY.md",
         "UPGRADING.md",
         "load-tests/README.md",
@@ -235,6 +237,8 @@ fn documents_name_real_files() {
     for document in [
         "README.md",
         "CONTRIBUTING.md",
+        "crates/README.md",
+        "tests/README.md",
         "docs/alerts.md",
         "docs/architecture.md",
         "docs/choosing.md",

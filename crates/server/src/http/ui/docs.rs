@@ -113,7 +113,7 @@ topics! {
         "glossary.md": "The terms used in this manual.",
     }
     "For contributors" {
-        "architecture.md": "Packages, request path and invariants.",
+        "architecture.md": "Request path, checkers and invariants.",
         "simulation.md": "Inject random faults, and replay any run from its seed.",
         "overhead.md": "What Locklab adds to a purchase, and whether it leaks.",
     }
