@@ -44,7 +44,7 @@ pub(super) fn differences(finding: &Finding) -> Vec<DifferenceContent> {
         Verdict::Retry | Verdict::Repeat => "after one run",
         Verdict::LostEvent | Verdict::PartialLoss => "without the error",
         Verdict::Order => "with A first",
-        _ => "one after the other",
+        _ => "in a serial run",
     };
     let mut contents: Vec<DifferenceContent> = Vec::new();
     let mut seen = BTreeSet::new();
@@ -68,7 +68,7 @@ fn nearest_order(finding: &Finding) -> String {
     first.map(|first| format!(" (if {first} runs first)")).unwrap_or_default()
 }
 
-/// `contrast` precedes the serial value, and `order` follows it.
+/// `contrast` and `order` say which run has the other value.
 fn describe(difference: &RecordDiff, contrast: &str, order: &str) -> String {
     let name = shorten(&difference.name, 60);
     let noun = noun(difference);
@@ -79,11 +79,13 @@ fn describe(difference: &RecordDiff, contrast: &str, order: &str) -> String {
         .join(", ");
     match &difference.kind {
         DiffKind::Extra { count, serial_count } | DiffKind::Missing { count, serial_count } => {
-            format!("{}; {contrast}, {serial_count}{order}", amount(difference, *count))
+            format!("{}, but {serial_count} {contrast}{order}", amount(difference, *count))
         }
-        DiffKind::Deleted => format!("{name} lost its {noun} ({row}); {contrast}, it stays{order}"),
+        DiffKind::Deleted => {
+            format!("{name} lost its {noun} ({row}), but it stays {contrast}{order}")
+        }
         DiffKind::Kept => {
-            format!("{name} still has its {noun} ({row}); {contrast}, it is gone{order}")
+            format!("{name} still has its {noun} ({row}), but it is gone {contrast}{order}")
         }
         DiffKind::Changed { cells }
             if difference.source == Source::Call
@@ -96,7 +98,7 @@ fn describe(difference: &RecordDiff, contrast: &str, order: &str) -> String {
                 let [value, serial] = excerpts(&cell.value, &cell.serial_value);
                 // Masks can make them equal.
                 let serial = if serial == value { "another value" } else { &serial };
-                format!("{} is {value}; {contrast}, {serial}", place(difference, cell, &row))
+                format!("{} is {value}, but {serial} {contrast}", place(difference, cell, &row))
             };
             let texts = Vec::from_iter(cells.iter().take(2).map(cell));
             let shown = if texts.concat().chars().count() > CELLS_MAX { 1 } else { texts.len() };
