@@ -94,5 +94,5 @@ async fn the_index_of_a_trial_is_not_blamed_on_the_application() {
 #[cfg(feature = "slow-tests")]
 async fn no_constraint_is_advised_for_rows_that_serial_runs_have_too() {
     let fix = &finding_of("/append", 1).await["fix"];
-    assert!(fix["text"].as_str().unwrap().contains("locks a row that both need"), "{fix}");
+    assert!(fix["tried"] == "serializable" && !fix.to_string().contains("unique"), "{fix}");
 }
