@@ -27,7 +27,12 @@ pub(super) fn is_fill(run: &History, role: Role, key: &[u8], has_later_work: boo
         |step: &Step| uses_key(step) && step.has_effect() && !step.statement.only_sets_ttl();
     let mut steps = run.steps_of(role).skip_while(|step| !uses_key(step));
     let is_miss = |reply: &Reply| reply.is_empty() || result(reply).contains("nil");
-    if !steps.next().is_some_and(|first| first.is_read() && is_miss(&first.reply)) {
+    // A script that writes when it is sent again was refused, as by a busy lock.
+    let is_retried = |first: &Step| {
+        run.steps_of(role)
+            .any(|it| writes_key(it) && it.statement.label() == first.statement.label())
+    };
+    if !steps.next().is_some_and(|it| it.is_read() && is_miss(&it.reply) && !is_retried(it)) {
         return false;
     }
     if run.exchanges_of(role).all(|it| it.request.starts_with("GET ")) {
