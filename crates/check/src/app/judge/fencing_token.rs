@@ -5,7 +5,7 @@
 //! B:                             INCR fence -> 2, UPDATE … fence <= 2
 //! ```
 
-use std::collections::BTreeSet;
+use std::{collections::BTreeSet, ptr};
 
 use crate::app::{
     judge::{
@@ -22,7 +22,7 @@ use crate::app::{
     },
 };
 
-/// Whether a value differs only by the token of an operation that was fenced out, and left nothing else.
+/// Whether a value differs only by a token with which its operation did no work.
 pub(super) fn explains(run: &Run, baseline: &Baseline<'_>, difference: &RecordDiff) -> bool {
     let DiffKind::Changed { cells } = &difference.kind else { return false };
     let mut draws = Role::OPERATIONS.into_iter().flat_map(|role| draws(run, role));
@@ -32,8 +32,12 @@ pub(super) fn explains(run: &Run, baseline: &Baseline<'_>, difference: &RecordDi
         let rest = |text: &str| {
             String::from_iter(tokens::numbers(text).into_iter().filter(|it| !tokens.contains(it)))
         };
-        draw.is_fenced_out(run)
-            && draw.is_all_it_left(run, baseline)
+        let is_rejected = || {
+            run.outcome.has_expired_lease
+                && draw.is_fenced_out(run)
+                && draw.is_all_it_left(run, baseline)
+        };
+        (draw.is_discarded(run) || is_rejected())
             && cells
                 .iter()
                 .all(|Cell { value, serial_value, .. }| rest(value) == rest(serial_value))
@@ -115,6 +119,20 @@ impl Draw<'_> {
             && !run.outcome.succeeded.contains(&step.role());
         has_read_it
             || !step.has_effect() && step.statement.may_change() && self.is_sent_in(run, step)
+    }
+
+    /// Whether the token came with a lock that the operation released unused, and acquired again.
+    /// A client does that if the grant arrives after its TTL. Case: `lock-discarded_grant`.
+    fn is_discarded(&self, run: &Run) -> bool {
+        let (role, statement) = (self.step.role(), &self.step.statement);
+        let later = run.steps_of(role).skip_while(|step| !ptr::eq(*step, self.step)).skip(1);
+        let mut work = later.filter(|step| {
+            let is_release =
+                step.statement.kind == Kind::Redis && refusal::is_lock_or_session(run, step);
+            step.has_effect() && !is_release
+        });
+        statement.keys.iter().any(|key| refusal::is_released(run, role, key))
+            && work.next().is_some_and(|next| next.statement.label() == statement.label())
     }
 
     fn is_fenced_out(&self, run: &Run) -> bool {

@@ -113,7 +113,7 @@ pub(crate) const TOLERANCES: &[Tolerance] = &[
     },
     Tolerance {
         excuse: None,
-        reason: "a lock expired, and the holder that was fenced out had used up a token",
+        reason: "a holder had used up a fencing token, and was then rejected or acquired the lock again",
         admits: is_unused_token,
     },
     Tolerance {
@@ -252,7 +252,7 @@ fn is_unused_token(
     difference: &Difference,
 ) -> bool {
     let (Difference::Data(diff) | Difference::KeyValue(_, diff)) = difference else { return false };
-    run.outcome.has_expired_lease && fencing_token::explains(run, baseline, diff)
+    fencing_token::explains(run, baseline, diff)
 }
 
 /// The application's own deadline has ended the paused operation. Case: `coverage-pause_timeout`.
