@@ -61,7 +61,8 @@ fn assert_only_require_fails(case: &Case, runs: &Value) {
 }
 
 pub fn assert_each_fix_is_followed(reports: &[(&Case, Report)]) {
-    let (mut given, mut followed) = (BTreeSet::new(), BTreeSet::new());
+    let mut given = BTreeSet::new();
+    let mut followed = BTreeSet::new();
     for (Case { name, twin, .. }, report) in reports.iter().filter(|(case, _)| case.is_of_lock()) {
         let checks = report.items("locks").flat_map(|lock| lock["checks"].as_array().unwrap());
         let fixes = Vec::from_iter(checks.filter_map(|check| check["fix"].as_str()));

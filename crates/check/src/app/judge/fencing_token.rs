@@ -124,7 +124,8 @@ impl Draw<'_> {
     /// Whether the token came with a lock that the operation released unused, and acquired again.
     /// A client does that if the grant arrives after its TTL. Case: `lock-discarded_grant`.
     fn is_discarded(&self, run: &Run) -> bool {
-        let (role, statement) = (self.step.role(), &self.step.statement);
+        let role = self.step.role();
+        let statement = &self.step.statement;
         let later = run.steps_of(role).skip_while(|step| !ptr::eq(*step, self.step)).skip(1);
         let mut work = later.filter(|step| {
             let is_release =

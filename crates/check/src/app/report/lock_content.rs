@@ -55,7 +55,8 @@ fn status(check: &LockCheck) -> Status {
 }
 
 fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Option<CheckContent> {
-    let (project, worst) = (result.project, checks.first()?);
+    let project = result.project;
+    let worst = checks.first()?;
     let pair = &result.pairs[worst.pair].baseline.operations;
     let finding = worst.finding.as_ref().map(|finding| finding_content::finding(finding, pair));
     let difference = finding.as_ref().and_then(|it| Some(it.differences.first()?.summary.clone()));

@@ -71,7 +71,8 @@ impl Assessment<'_> {
 
     /// The rival's write that is most like this one of the holder.
     fn rival_write(&self, write: usize) -> Option<Pause> {
-        let (own, statement) = (self.serial.pause(write), &self.serial.step(write).statement);
+        let own = self.serial.pause(write);
+        let statement = &self.serial.step(write).statement;
         let run = self.baseline.starting_with(self.study.holder.other());
         let steps = run.performed().take(detection::turns(run)[0].len());
         let writes = steps.filter(|(_, step)| self.is_work(run, step));
@@ -128,7 +129,8 @@ impl Assessment<'_> {
 
     /// Deleting a key fires no timeout, so that alone does not fail a check.
     fn needs_real_time(&self, trial: &Trial, key: KeyIndex) -> bool {
-        let (operations, fault) = (&self.baseline.operations, LockFault::LeaseExpired);
+        let operations = &self.baseline.operations;
+        let fault = LockFault::LeaseExpired;
         let fingerprint = Fingerprint::of_lock(operations.routes(), fault, &self.study.keys[key]);
         operations.project.required.contains(&fault)
             && operations.project.accepted_entry(&fingerprint).is_none()

@@ -165,7 +165,8 @@ impl Assessment<'_> {
 
     /// The writes that a holder has left out because it failed, as after a release that raises.
     fn skipped_work(&self, trace: KeyTrace<'_>) -> Vec<&Step> {
-        let (holder, serial) = (self.study.holder, self.serial);
+        let holder = self.study.holder;
+        let serial = self.serial;
         let own = self.work(trace.run, holder);
         let is_complete = own == self.work(serial.run, holder);
         if is_complete || trace.run.outcome.succeeded.contains(&holder) {
@@ -184,7 +185,8 @@ impl Assessment<'_> {
 
     /// Whether a step has lastingly changed something other than a lock, or a worker's own keys.
     pub(super) fn is_work(&self, run: &Run, step: &Step) -> bool {
-        let (statement, ignored) = (&step.statement, &self.baseline.observer.ignored);
+        let statement = &step.statement;
+        let ignored = &self.baseline.observer.ignored;
         if statement.kind != Kind::Redis {
             return writes::is_lasting_work(run, step, ignored);
         }
