@@ -77,7 +77,8 @@ pub(crate) enum Gap {
     /// compared.
     BackgroundWork,
     /// An operation failed for a reason outside the data, such as a rate limit, an expired token,
-    /// or a block of ids in memory. The serial runs then do not show what is right.
+    /// or a block of ids in memory. Turn the limit off, lengthen the token's lifetime, or take the
+    /// ids from a sequence.
     UnreliableBaseline,
     /// A response with the status of a success refused a request, as in no serial run. It may report
     /// a crash.
