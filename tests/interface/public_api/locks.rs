@@ -111,7 +111,8 @@ api! {
         impl RedlockLock { new(_) }
     }
     mod locklab_locks::lock::safe, locklab::lock::safe {
-        use { Safe, SafeLock }
+        use { KeyLockVariant, Safe, SafeLock }
+        fn { lock_key(_, _), released_channel(_, _) }
         impl KeyLock<Implementor> { new(_) }
         trait Variant { IS_RENEWED, IS_DISPENSABLE, called(_), grant(_, _, _), release(_, _, _),
             undo(_, _, _) }

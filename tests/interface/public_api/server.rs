@@ -29,7 +29,7 @@ api! {
     mod locklab_lab {
         fields Lab { servers, reach }
         impl Lab { open(_), shop(_), backends(_), exporter(_), faults(_), cpu(_, _),
-            release_timeout(_), close(_) }
+            release_timeout(_), close(_), open_with_lock(_, _, _) }
     }
     mod locklab_lab::cli, locklab::cli {
         use { EXIT_FAILURE, EXIT_USAGE, WANTING_MAX }
