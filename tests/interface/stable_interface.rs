@@ -86,6 +86,27 @@ fn every_report_id_matches_a_text_in_the_code() {
     assert!(stale.is_empty(), "update these patterns in {}: {stale:#?}", report_ids::PATH);
 }
 
+fn only_adds_label_values(old: &str, new: &str) -> bool {
+    let is_kept = |(old, new): (&str, &str)| match (old.split_once(": "), new.split_once(": ")) {
+        (Some((old_label, old)), Some((new_label, new))) => {
+            old_label == new_label && old.split(", ").all(|it| new.split(", ").any(|new| new == it))
+        }
+        _ => old == new,
+    };
+    old.starts_with("metric ")
+        && old.split("; ").count() == new.split("; ").count()
+        && old.split("; ").zip(new.split("; ")).all(is_kept)
+}
+
+#[test]
+fn a_metric_may_gain_only_label_values() {
+    let old = "metric `pool` gauge `backend`; `state`: idle, used";
+    assert!(only_adds_label_values(old, &old.replace("idle", "idle, new")));
+    for (part, change) in [("idle, ", ""), ("used", "used; `lock`"), ("gauge", "counter")] {
+        assert!(!only_adds_label_values(old, &old.replace(part, change)), "{change}");
+    }
+}
+
 #[test]
 fn public_interface_stays_backward_compatible() {
     let metrics = repository::read("docs/metrics.md");
@@ -101,7 +122,8 @@ fn public_interface_stays_backward_compatible() {
     let now: BTreeSet<String> = now.map(|line| line.trim_end().to_owned()).collect();
     let file = fs::read_to_string(PATH).unwrap_or_default();
     let promised: BTreeSet<String> = file.lines().map(str::to_owned).collect();
-    let removed: Vec<&String> = promised.difference(&now).collect();
+    let mut removed: Vec<&String> = promised.difference(&now).collect();
+    removed.retain(|old| !now.iter().any(|new| only_adds_label_values(old, new)));
     assert!(removed.is_empty(), "programs that rely on these would break: {removed:#?}");
     if now != promised {
         let lines: Vec<String> = now.into_iter().collect();
