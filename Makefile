@@ -94,7 +94,7 @@ case: ## run cases of tests/fixtures/apps/cases.tsv on real servers, and print t
 
 record-case: ## run those cases, save their runs, and update their snapshots
 	@$(CASES) --record '$(NAME)'
-	INSTA_UPDATE=always cargo test --quiet --locked --workspace --test saved_runs
+	INSTA_UPDATE=always LOCKLAB_DOCS=1 cargo test --quiet --locked --workspace --test saved_runs
 
 test-sql-parser: install-build ## compare what check-app reads from each saved statement with the crate sqlparser
 	cargo test --quiet --locked --workspace --lib --features locklab-check/sql-parser-test sql_parser_tests
