@@ -29,21 +29,6 @@ pub(crate) fn pattern(key: &[u8]) -> String {
     Vec::from_iter(key.split(':').map(|part| if is_generated(part) { "*" } else { part })).join(":")
 }
 
-/// A key with `*` for each id. Unlike [`pattern`], it keeps `order_7` and `user_7` apart.
-pub(crate) fn lock_name((_, key): &KeyId) -> String {
-    let mut name = String::new();
-    for part in encoding::text(key).split_inclusive(|it: char| !it.is_alphanumeric()) {
-        let word = part.trim_end_matches(|it: char| !it.is_alphanumeric());
-        let stem = word.trim_end_matches(char::is_numeric);
-        let is_hexadecimal = word.len() >= 4 && word.bytes().all(|it| it.is_ascii_hexdigit());
-        let is_token = is_hexadecimal || pattern(stem.as_bytes()) == "*";
-        name += if is_token { "" } else { stem };
-        name.extend((is_token || stem != word).then_some('*'));
-        name += &part[word.len()..];
-    }
-    name
-}
-
 /// A key with a digit in place of each of these members, so that its part counts as generated.
 pub(crate) fn without_members(key: &[u8], members: &[&str]) -> Vec<u8> {
     let Ok(mut text) = String::from_utf8(key.to_vec()) else { return key.to_vec() };
@@ -71,18 +56,6 @@ pub(crate) fn is_increment(name: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn the_name_of_a_lock_has_no_ids() {
-        for (key, expected) in [
-            ("lock_order_7", "lock_order_*"),
-            (":1:user42", ":*:user*"),
-            ("lock:{sneaker}", "lock:{sneaker}"),
-            ("cart:9f86d081-abcd-4c7d-a123-0b0f00a08e6c", "cart:*-*-*-*-*"),
-        ] {
-            assert_eq!(lock_name(&(0, key.into())), expected);
-        }
-    }
 
     #[test]
     fn only_a_whole_member_is_a_generated_part() {

@@ -8,7 +8,7 @@ use toml::Spanned;
 use crate::{
     app::{
         model::{
-            redis_key::lock_name,
+            lock_name::masked_lock_name,
             verdict::{LockFault, Verdict},
         },
         project::{secrets::Secrets, toml_text},
@@ -48,14 +48,20 @@ pub(crate) struct Fingerprint {
 }
 
 impl Fingerprint {
-    pub(crate) fn of_lock(operations: BTreeSet<String>, fault: LockFault, key: &KeyId) -> Self {
+    pub(crate) fn of_lock(
+        operations: BTreeSet<String>,
+        fault: LockFault,
+        key: &KeyId,
+        secrets: &Secrets,
+    ) -> Self {
+        let name = masked_lock_name(key, |it| secrets.mask_output(it));
         Self {
             operations,
             former_operations: None,
             verdict: fault.into(),
             differences: BTreeSet::new(),
             former_harms: Vec::new(),
-            statements: BTreeSet::from([format!("redis lock {}", lock_name(key))]),
+            statements: BTreeSet::from([format!("redis lock {name}")]),
             read: None,
             stale_reads: BTreeSet::new(),
             run_statements: BTreeSet::new(),

@@ -4,7 +4,12 @@ use crate::{
     app::{
         diagnosis::lock_faults::{LockDiagnosis, LockFix},
         judge::locks::{Obstacle, Safeguard},
-        model::{encoding, statement::dialect::Dialect, verdict::LockFault},
+        model::{
+            encoding,
+            lock_name::{masked_lock_name, prefix_pattern},
+            statement::dialect::Dialect,
+            verdict::LockFault,
+        },
         project::settings::Project,
         results::finding::Finding,
     },
@@ -94,10 +99,10 @@ pub(super) fn remark(lock: &LockDiagnosis, project: &Project) -> Option<String> 
             "The expiry was forced, so a timeout shorter than the TTL could not fire.".to_owned(),
         ),
         LockFault::LockLeak => {
-            let pattern = glob::Pattern::escape(&key(&lock.key, project)) + "*";
+            let name = masked_lock_name(&lock.key, |it| project.secrets.mask_output(it));
             Some(format!(
                 "If that is a deliberate delay, pass --ignore {}.",
-                shell_words(&[pattern.into()])
+                shell_words(&[prefix_pattern(&name).into()])
             ))
         }
         LockFault::LateRelease | LockFault::NoTtl => None,

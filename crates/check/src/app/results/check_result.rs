@@ -55,8 +55,12 @@ impl CheckResult<'_> {
     fn may_have_lock_fault(&self, entry: &AcceptedEntry) -> bool {
         self.locks.iter().any(|lock| {
             lock.checks.iter().any(|(fault, checks)| {
-                let own =
-                    Fingerprint::of_lock(entry.fingerprint.operations.clone(), fault, &lock.key);
+                let own = Fingerprint::of_lock(
+                    entry.fingerprint.operations.clone(),
+                    fault,
+                    &lock.key,
+                    &self.project.secrets,
+                );
                 entry.matches(&own, &self.project.secrets)
                     && checks.iter().any(|check| check.is_fault() || check.result.is_err())
             })

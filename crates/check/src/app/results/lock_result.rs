@@ -14,7 +14,7 @@ use crate::{
             locks::{LockStudy, Observation, Obstacle, Proof},
         },
         model::{
-            redis_key::lock_name,
+            lock_name::lock_name,
             verdict::{LockFault, Severity},
         },
         project::accepted::Fingerprint,
@@ -142,13 +142,19 @@ impl LockResult<'_> {
             serial_successes: run.outcome.succeeded.clone(),
         });
         let sources = self.evidence.sources.get(&proof.run).cloned().unwrap_or_default();
+        let operations = &self.baseline.operations;
         Some(Finding {
             harm: Harm { verdict: fault.into(), ..harm },
             severity: Severity::Failure,
             run,
             schedule_number: 0,
             diagnosis,
-            fingerprint: Fingerprint::of_lock(self.baseline.operations.routes(), fault, key),
+            fingerprint: Fingerprint::of_lock(
+                operations.routes(),
+                fault,
+                key,
+                &operations.project.secrets,
+            ),
             victim: None,
             follow_up: FollowUp { sources, ..FollowUp::default() },
             lock: Some(lock),

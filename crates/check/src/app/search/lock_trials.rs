@@ -20,7 +20,7 @@ use crate::{
             },
             outcome::Run,
         },
-        model::{ids::Role, redis_key::lock_name, step::StepIndex, verdict::LockFault},
+        model::{ids::Role, lock_name::lock_name, step::StepIndex, verdict::LockFault},
         project::operation_pair::OperationPair,
         results::{
             lock_result::{LockEvidence, LockResult, LockSummary},

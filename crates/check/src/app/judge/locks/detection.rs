@@ -10,7 +10,7 @@ use crate::{
     app::{
         judge::{baseline::Baseline, outcome::Run},
         model::{
-            ids::Role, lock_watch::KeyIndex, redis_key::lock_name, statement::parsed::Label,
+            ids::Role, lock_name::lock_name, lock_watch::KeyIndex, statement::parsed::Label,
             step::Step,
         },
     },

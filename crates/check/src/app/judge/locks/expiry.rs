@@ -131,7 +131,12 @@ impl Assessment<'_> {
     fn needs_real_time(&self, trial: &Trial, key: KeyIndex) -> bool {
         let operations = &self.baseline.operations;
         let fault = LockFault::LeaseExpired;
-        let fingerprint = Fingerprint::of_lock(operations.routes(), fault, &self.study.keys[key]);
+        let fingerprint = Fingerprint::of_lock(
+            operations.routes(),
+            fault,
+            &self.study.keys[key],
+            &operations.project.secrets,
+        );
         operations.project.required.contains(&fault)
             && operations.project.accepted_entry(&fingerprint).is_none()
             && trial.conditions.expiring.iter().all(|it| self.serial.ttl(*it) <= Some(waits::LEASE))
