@@ -199,7 +199,8 @@ pub struct CheckAppArgs {
     pub(crate) budget: u16,
 
     /// End the check after this time, counted from when your application is ready, or from the end
-    /// of the recording. A recording's default is 5m, and `none` sets no limit
+    /// of the recording. A recording's default is 5m, and `none` sets no limit. Redis locks get
+    /// extra time
     #[arg(long, value_name = "DURATION")]
     #[arg(value_parser = time_limit)]
     pub(crate) time: Option<TimeLimit>,
