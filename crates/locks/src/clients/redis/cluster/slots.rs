@@ -34,8 +34,8 @@ pub(in crate::clients::redis) fn of_command(command: &Cmd) -> Option<u16> {
     });
     let before_key = match words.next()? {
         b"INFO" | b"PUBSUB" | b"SCRIPT" | b"TIME" => return None,
-        // The hash of the script, and the number of its keys.
-        b"EVALSHA" => 2,
+        // The script, its hash or its name, and the number of its keys.
+        b"EVAL" | b"EVALSHA" | b"FCALL" | b"EVAL_RO" | b"EVALSHA_RO" | b"FCALL_RO" => 2,
         _ => 0,
     };
     words.nth(before_key).map(of_key)
@@ -81,7 +81,9 @@ mod tests {
         let of = |words: &[&str]| of_command(redis::cmd(words[0]).arg(&words[1..]));
         let slot = Some(of_key(b"foo"));
         assert_eq!(of(&["SET", "lock:{foo}", "{bar}"]), slot);
-        assert_eq!(of(&["EVALSHA", "0f", "1", "lock:{foo}", "{bar}"]), slot);
+        for name in ["EVAL", "EVALSHA", "FCALL"] {
+            assert_eq!(of(&[name, "0f", "1", "lock:{foo}", "{bar}"]), slot);
+        }
         assert_eq!(of(&["PUBSUB", "NUMSUB", "released:{foo}"]), None);
         assert_eq!(of(&["TIME"]), None);
     }
