@@ -7,18 +7,15 @@ use clap::FromArgMatches;
 use locklab_cli::Cli;
 use locklab_lab::Lab;
 use locklab_locks::{
-    clients::{metrics::Op, redis::RedisClient},
+    clients::metrics::Op,
+    clients::redis::{RedisClient, ScriptCall},
     error::{BackendError, Cause},
     lock::safe::{KeyLock, KeyLockVariant, lock_key, released_channel},
     lock::{Claim, ReleaseOutcome},
     wait::RetryPolicy,
 };
-use locklab_shop::{
-    audit::{Audit, Verdict},
-    order::Order,
-    product::Product,
-    strategy::StrategyId,
-};
+use locklab_shop::audit::{Audit, Verdict};
+use locklab_shop::{order::Order, product::Product, strategy::StrategyId};
 
 /// Acquires as `safe` does, but releases with UNLINK. Override `grant` to acquire differently.
 struct Unlink;
@@ -35,10 +32,11 @@ impl KeyLockVariant for Unlink {
         name: &str,
         claim: &Claim,
     ) -> Result<ReleaseOutcome, BackendError> {
-        let mut eval = redis::cmd("EVAL");
-        eval.arg(RELEASE).arg(1).arg(lock_key(redis, name));
-        eval.arg(claim.token.as_str()).arg(released_channel(redis, name));
-        let is_released = redis.command(Op::Release, &eval).await?;
+        let script = redis::Script::new(RELEASE);
+        let mut call = ScriptCall::of(&script, 1);
+        call.arg(lock_key(redis, name));
+        call.arg(claim.token.as_str()).arg(released_channel(redis, name));
+        let is_released = redis.script(Op::Release, &call).await?;
         Ok(if is_released { ReleaseOutcome::Released } else { ReleaseOutcome::Expired })
     }
 }
