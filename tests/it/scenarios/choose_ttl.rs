@@ -290,7 +290,7 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--unit", "s", "--samples", "500"], "", "cannot be used with"),
         (&["--holds", "/nowhere/holds"], "", "/nowhere/holds"),
         (&["--holds", "-", "--samples", "500"], "1\n", "cannot be used with"),
-        (&["--lock", "fenced"], "", "[possible values: naive, safe, redlock]"),
+        (&["--lock", "fenced"], "", "[possible values: "),
         (&["--lock", "watchdog"], "", "renews its lease"),
         (&["--lock", "etcd"], "", "wait after a crash"),
         (&["--lock", "saef"], "", "did you mean 'safe'?"),

@@ -82,6 +82,6 @@ async fn an_interrupted_run_leaves_no_stuck_lock() {
 fn a_strategy_without_a_redis_lock_is_rejected() {
     for lock in ["none", "mutex", "atomic", "etcd"] {
         let error = usage_error(&["pitfalls", "--lock", lock]);
-        assert!(error.contains("naive, safe, watchdog"), "{error}");
+        assert!(["naive", "safe", "watchdog"].iter().all(|it| error.contains(it)), "{error}");
     }
 }
