@@ -30,6 +30,10 @@ impl Case {
     fn family(&self) -> &str {
         self.name.split('-').next().unwrap()
     }
+
+    fn uses_mysql(&self) -> bool {
+        self.command.contains("--db mysql")
+    }
 }
 
 fn cases(is_selected: fn(&Case) -> bool) -> Vec<Case> {
@@ -125,7 +129,7 @@ async fn exhaustive_clients() {
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_on_mysql() {
-    assert_cases(|case| case.family() == "my").await;
+    assert_cases(Case::uses_mysql).await;
 }
 
 #[tokio::test]
@@ -140,7 +144,7 @@ async fn exhaustive_kinds() {
 #[cfg(feature = "slow-tests")]
 async fn exhaustive_others() {
     assert_cases(|case| {
-        !["my", "kind"].contains(&case.family()) && !CLIENT_FAMILIES.contains(&case.family())
+        !case.uses_mysql() && case.family() != "kind" && !CLIENT_FAMILIES.contains(&case.family())
     })
     .await;
 }
