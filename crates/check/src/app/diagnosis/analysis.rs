@@ -89,8 +89,11 @@ pub(crate) fn diagnose(
         (None, None) => [opener.as_slice(), &unexplained(failed, baseline).0].concat(),
     };
 
-    let (anomaly, explanation) =
-        anomalies::refine(failed, anomaly).or(anomaly.zip(explanation)).unzip();
+    let (cycle, detected) = match behind_release(failed, anomaly) {
+        Some((cycle, detected)) => (Some(cycle), Some(detected)),
+        None => (cycle, anomaly.zip(explanation)),
+    };
+    let (anomaly, explanation) = anomalies::refine(failed, anomaly).or(detected).unzip();
     let cycle = cycle.filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
     let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
     let (mut culprits, mut steps) = match &explanation {
@@ -138,6 +141,19 @@ pub(crate) fn diagnose(
         other_order,
         is_in_cache,
     }
+}
+
+/// If the release of a Redis lock opens the window, the cycle through it shows only that the operations
+/// took turns. The cause is in the data. Case: `lock-two_sections`.
+fn behind_release(
+    run: FailedRun<'_>,
+    anomaly: Option<Anomaly>,
+) -> Option<(blame::Cycle, (Anomaly, Explanation))> {
+    let opener = run.opener.filter(|_| anomaly == Some(Anomaly::InterleavedWrites))?;
+    let is_release = run.timeline[opener].statement.may_delete_key() && !run.is_harmful(opener);
+    let unmeasured = is_release.then_some(FailedRun { opener: None, ..run })?;
+    let cycle = blame::cycle(unmeasured)?;
+    Some((cycle, anomalies::detect(unmeasured, Some(cycle))?))
 }
 
 fn add_errors_and_commits(steps: &mut BTreeSet<StepIndex>, timeline: &Timeline<'_>) {
