@@ -37,7 +37,7 @@ pub(super) fn explains(run: &Run, baseline: &Baseline<'_>, difference: &RecordDi
                 && draw.is_fenced_out(run)
                 && draw.is_all_it_left(run, baseline)
         };
-        (draw.is_discarded(run) || is_rejected())
+        (draw.is_discarded(run) && draw.is_extra(run, baseline) || is_rejected())
             && cells
                 .iter()
                 .all(|Cell { value, serial_value, .. }| rest(value) == rest(serial_value))
@@ -134,6 +134,16 @@ impl Draw<'_> {
         });
         statement.keys.iter().any(|key| refusal::is_released(run, role, key))
             && work.next().is_some_and(|next| next.statement.label() == statement.label())
+    }
+
+    /// An operation that always locks twice uses up no token. Case: `lock-two_sections`.
+    fn is_extra(&self, run: &Run, baseline: &Baseline<'_>) -> bool {
+        let role = self.step.role();
+        let label = self.step.statement.label();
+        let count = |run: &Run| {
+            run.steps_of(role).filter(|it| it.statement.label() == label && it.has_effect()).count()
+        };
+        count(run) > count(baseline.starting_with(role))
     }
 
     fn is_fenced_out(&self, run: &Run) -> bool {
