@@ -105,7 +105,10 @@ mod tests {
         for (name, svg) in charts {
             let path = format!("{}/../../docs/images/{name}", env!("CARGO_MANIFEST_DIR"));
             let is_current = fs::read_to_string(path).unwrap() == svg;
-            assert!(is_current, "{name} is outdated; run `fill docs/benchmarks.md </dev/null`");
+            assert!(
+                is_current,
+                "{name} is outdated; run `cargo run --bin fill docs/benchmarks.md </dev/null`"
+            );
             assert!(PAGE.contains(&format!("(images/{name})")), "the page does not show {name}");
         }
     }
