@@ -118,6 +118,9 @@ impl Schedule {
                 self.steps.iter().filter(|step| step.sql.replace(' ', "").contains("),(")).count()
                     > 1
             }
+            () if says("a watched key") => {
+                self.any(|step| step.result == "nil" && self.failed.contains(&step.actor))
+            }
             () if says("aborted") => {
                 has_deadlock || self.any(|step| step.result.contains("could not serialize"))
             }

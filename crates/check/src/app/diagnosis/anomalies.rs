@@ -180,9 +180,9 @@ pub(super) fn refine(
     match (run.harm.verdict, detected) {
         (Verdict::Leftover, Some(Anomaly::PartialCommit)) => aborted(),
         (Verdict::Leftover, _) => aborted().or_else(busy),
-        (Verdict::Error, _) => {
-            busy().or_else(|| Some((Anomaly::ExpiredLock, locks::expired(run)?)))
-        }
+        (Verdict::Error, _) => busy()
+            .or_else(|| Some((Anomaly::ExpiredLock, locks::expired(run)?)))
+            .or_else(|| Some((Anomaly::MissingRetry, stale_key::missing_retry(run)?))),
         (Verdict::Race, None) => Some((Anomaly::CheckThenAct, stale_key::repeated_write(run)?)),
         _ => None,
     }

@@ -101,3 +101,23 @@ pub(super) fn repeated_write(run: FailedRun<'_>) -> Option<Explanation> {
         Some(Explanation { hides_cycle: true, ..explanation.beside([edge.to]) })
     })
 }
+
+/// ```text
+/// A: WATCH stock, GET stock,            EXEC -> nil, HTTP 500
+/// B:                         SET stock
+/// ```
+pub(super) fn missing_retry(FailedRun { timeline, .. }: FailedRun<'_>) -> Option<Explanation> {
+    let abort = timeline.all().find(|&step| {
+        let keys = &timeline[step].statement.keys;
+        timeline[step].is_aborted_transaction()
+            && timeline.run.outcome.errors.contains_key(&timeline[step].role())
+            && timeline.after(step).all(|it| timeline[it].statement.keys.is_disjoint(keys))
+    })?;
+    let cause = format!(
+        "Redis aborted {}'s transaction because a watched key had changed, and the code did not run it again.",
+        timeline.actor(abort)
+    );
+    let explanation =
+        Explanation::new(cause, Advice::Watch).at(&[abort]).beside(timeline.twin(abort));
+    Some(Explanation { hides_cycle: true, ..explanation })
+}

@@ -177,7 +177,7 @@ impl Step {
     }
 
     /// Whether Redis has aborted a transaction, because a watched key had changed.
-    fn is_aborted_transaction(&self) -> bool {
+    pub(crate) fn is_aborted_transaction(&self) -> bool {
         self.statement.is_redis_transaction()
             && matches!(&self.reply, Reply::Value(it) if it == "nil")
     }
