@@ -231,6 +231,22 @@ fn links_resolve() {
     }
 }
 
+/// A heading's id is made from its text, so a style for another page's element could match it.
+#[test]
+fn no_style_selects_a_heading_of_the_manual() {
+    let styles = files("crates/server/src/http/ui", "css");
+    for (page, text) in files("docs", "md") {
+        for heading in text.lines().filter(|line| line.starts_with("##")) {
+            let id = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+            let rule = format!("#{id} {{");
+            for (sheet, style) in &styles {
+                let is_styled = style.lines().any(|line| line.trim_start().starts_with(&rule));
+                assert!(!is_styled, "{sheet} styles `{heading}` of {page}: add the element's name");
+            }
+        }
+    }
+}
+
 /// What documents mention is there.
 #[test]
 fn documents_name_real_files() {
