@@ -178,7 +178,8 @@ mod tests {
 
     #[test]
     fn the_page_has_the_round_trips_that_the_tests_assert() {
-        assert!(PAGE.contains("\n| `safe`"));
+        let rows = STRATEGIES.iter().filter(|row| PAGE.contains(&format!("\n| `{}`", row.name)));
+        assert!(rows.count() >= 21, "a released strategy has lost its row; run `make bench`");
         for row in STRATEGIES {
             let start = format!("| `{}`", row.name);
             // A new strategy has no row until the next `make bench`.

@@ -6,6 +6,7 @@ use std::{
     process::{Output, Stdio},
 };
 
+use locklab_shop::strategy::{Expected, table::STRATEGIES};
 use serde_json::Value;
 
 use crate::support::{
@@ -278,6 +279,10 @@ async fn hold_times_are_read_from_a_history() {
 
 #[test]
 fn bad_input_is_rejected_with_its_line_number() {
+    let past_ttl = [Expected::ExactWithinTtl, Expected::OversellsOrSticks];
+    let rows = STRATEGIES.iter().filter(|row| past_ttl.contains(&row.expected));
+    let locks =
+        format!("[possible values: {}]", Vec::from_iter(rows.map(|row| row.name)).join(", "));
     for (flags, input, detail) in [
         (&["--holds", "-"][..], "12ms\nsoon\n", "line 2 (\"soon\"): expected a positive duration"),
         (&["--holds", "-"], "", "contains no hold times"),
@@ -290,7 +295,7 @@ fn bad_input_is_rejected_with_its_line_number() {
         (&["--unit", "s", "--samples", "500"], "", "cannot be used with"),
         (&["--holds", "/nowhere/holds"], "", "/nowhere/holds"),
         (&["--holds", "-", "--samples", "500"], "1\n", "cannot be used with"),
-        (&["--lock", "fenced"], "", "[possible values: "),
+        (&["--lock", "fenced"], "", locks.as_str()),
         (&["--lock", "watchdog"], "", "renews its lease"),
         (&["--lock", "etcd"], "", "wait after a crash"),
         (&["--lock", "saef"], "", "did you mean 'safe'?"),

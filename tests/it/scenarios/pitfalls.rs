@@ -82,6 +82,8 @@ async fn an_interrupted_run_leaves_no_stuck_lock() {
 fn a_strategy_without_a_redis_lock_is_rejected() {
     for lock in ["none", "mutex", "atomic", "etcd"] {
         let error = usage_error(&["pitfalls", "--lock", lock]);
-        assert!(["naive", "safe", "watchdog"].iter().all(|it| error.contains(it)), "{error}");
+        let mut values = error.split_whitespace().filter_map(|it| it.strip_suffix(','));
+        let is_listed = |name: &&str| values.any(|it| it == *name);
+        assert!(["naive", "safe", "watchdog"].iter().all(is_listed), "{error}");
     }
 }

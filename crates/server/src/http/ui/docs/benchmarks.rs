@@ -68,7 +68,8 @@ mod tests {
     /// A new strategy has no row until the next `make bench`.
     #[test]
     fn every_benchmarked_strategy_has_figures() {
-        assert!(measured("safe").is_some());
+        let count = STRATEGIES.iter().filter_map(|row| measured(row.name)).count();
+        assert!(count >= 21, "a released strategy has lost its figures; run `make bench`");
         for row in STRATEGIES.iter().filter(|row| PAGE.contains(&format!("| `{}`", row.name))) {
             let found = measured(row.name)
                 .map(|it| [it.hot_key_throughput, it.uncontended_throughput, it.p50_ms]);
