@@ -96,6 +96,12 @@ record-case: ## run those cases, save their runs, and update their snapshots
 	@$(CASES) --record '$(NAME)'
 	INSTA_UPDATE=always LOCKLAB_DOCS=1 cargo test --quiet --locked --workspace --test saved_runs
 
+# In a build of the workspace, test dependencies turn on features of serde_json that change its results.
+JSON_FEATURES = cargo tree --locked --prefix none --format '{p} {f}' $(1) | grep -m 1 '^serde_json '
+test-release-features: install-build ## judge the saved runs of check-app with serde_json as the released binary has it
+	test "$$($(call JSON_FEATURES,--package locklab-check))" = "$$($(call JSON_FEATURES,--package locklab --edges normal))"
+	cargo test --quiet --locked --package locklab-check --test saved_runs
+
 test-sql-parser: install-build ## compare what check-app reads from each saved statement with the crate sqlparser
 	cargo test --quiet --locked --workspace --lib --features locklab-check/sql-parser-test sql_parser_tests
 
@@ -216,4 +222,4 @@ bench-scaling: install-backends ## find each strategy's bottleneck, and compare 
   test-client-cases test-kind-cases test-other-cases test-files case record-case test-current-cases test-nemesis \
   test-packages test-sql-parser lint lint-sources lint-features kubernetes-check kubernetes-rules compose-check \
   test-image nemesis packages soak fuzz docs bench bench-real-bugs bench-instructions bench-locks bench-databases \
-  bench-scaling
+  bench-scaling test-release-features

@@ -50,7 +50,7 @@ jobs:
       matrix:
         stage:
           [test-slow, test-variants, test-check-app, test-cases, test-nemesis,
-           test-current, compose-check, lint-features]
+           test-release-features, test-current, compose-check, lint-features]
     runs-on: ubuntu-24.04
     # The stage's 40 minutes, and the build before it.
     timeout-minutes: 60

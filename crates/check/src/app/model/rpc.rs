@@ -70,10 +70,12 @@ pub(crate) fn internal_error(response: &[u8]) -> Option<InternalError> {
             _ => None,
         }
     }
-    serde_json::Deserializer::from_slice(response)
-        .into_iter()
-        .map_while(Result::ok)
-        .find_map(|it| find(&it))
+    serde_json::Deserializer::from_slice(response).into_iter().map_while(Result::ok).find_map(
+        |mut value: Value| {
+            value.sort_all_objects();
+            find(&value)
+        },
+    )
 }
 
 fn as_internal(error: &Value) -> Option<InternalError> {

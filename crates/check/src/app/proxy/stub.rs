@@ -81,6 +81,8 @@ async fn answer(
     let mut content = body_parameters(&body, is_form);
     let query = head.uri.query().unwrap_or_default();
     form(query.as_bytes()).into_iter().for_each(|(name, value)| add(&mut content, name, value));
+    content.sort_keys();
+    content.values_mut().for_each(Value::sort_all_objects);
     let text = format!("stub: {} {path} {}", head.method, masked(&content));
     session.hold(Some(Statement::call(&name, shorten(&text, 160)))).await?;
     if generalized(path) != path {
@@ -100,6 +102,7 @@ async fn answer(
     {
         members.entry("id").or_insert(json!(id));
     }
+    reply.sort_all_objects();
     let call = Call {
         channel: Channel::Http,
         name,

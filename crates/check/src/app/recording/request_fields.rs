@@ -33,7 +33,8 @@ pub(super) fn of(request: &RecordedRequest) -> Vec<Field> {
     let mut fields = of_form(request.uri.query().unwrap_or_default().as_bytes(), Origin::Query);
     if let Some(parts) = multipart::parts(&request.headers, body) {
         fields.extend(parts.filter(|part| !part.is_file).map(of_part).take(FIELDS_MAX));
-    } else if let Ok(json) = serde_json::from_slice(body) {
+    } else if let Ok(mut json) = serde_json::from_slice::<Value>(body) {
+        json.sort_all_objects();
         add_members(&mut fields, &json, Origin::Body);
     } else {
         fields.extend(of_form(body, Origin::Body));

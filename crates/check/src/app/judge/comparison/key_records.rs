@@ -26,6 +26,7 @@ pub(crate) fn of(
     let row = |effect: Effect, field: Option<&String>, value: &Value| {
         let mut fields = Map::from_iter([(KEY.to_owned(), encoding::text(key).into())]);
         fields.extend(field.map(|field| (FIELD.to_owned(), record::parse(field))));
+        fields.sort_keys();
         let columns = fields.keys().cloned().collect();
         fields.insert(VALUE.to_owned(), record::normalized(value));
         Record { effect, key: columns, ..Record::new(Source::Redis, &name, fields) }

@@ -40,7 +40,6 @@ impl OptionalColumns {
         let mut padded = Cow::Borrowed(records);
         for (index, record) in records.iter().enumerate().filter(|_| !self.0.is_empty()) {
             let Some(columns) = row_id(record).and_then(|row| self.0.get(&row)) else { continue };
-            // In the order of the table's columns, as every other record has them.
             let seeded = record.seeded.as_object().into_iter().flatten();
             let fields = seeded.filter_map(|(column, old)| {
                 Some((

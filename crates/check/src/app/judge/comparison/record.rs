@@ -55,7 +55,9 @@ pub(crate) struct Record {
 }
 
 impl Record {
-    pub(crate) fn new(source: Source, name: &str, fields: Map<String, Value>) -> Self {
+    pub(crate) fn new(source: Source, name: &str, mut fields: Map<String, Value>) -> Self {
+        // Any package of a build can make `serde_json` preserve the order of insertion.
+        fields.sort_keys();
         Self {
             source,
             name: name.to_owned(),
