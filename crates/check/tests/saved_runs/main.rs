@@ -17,7 +17,8 @@ use crate::case::{Case, RECORDED, Report};
 
 const FILTER: &str = "LOCKLAB_CASES";
 /// The files that each released version wrote, the oldest last.
-const ACCEPTED_SUFFIXES: [&str; 3] = [".5f6b4a40.toml", ".dc5bae83.toml", ".toml"];
+const ACCEPTED_SUFFIXES: [&str; 4] =
+    [".5d5dae37.toml", ".5f6b4a40.toml", ".dc5bae83.toml", ".toml"];
 
 fn assert_case(case: &Case) -> Report {
     let Case { name, verdict, .. } = case;
