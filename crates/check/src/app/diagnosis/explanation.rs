@@ -41,7 +41,10 @@ pub(crate) enum Advice {
     RedisScript,
     ReportFailure,
     RetryTransaction,
+    RetryWatch,
     RowLockForLease,
+    ScriptBeforeWork,
+    ScriptForCheck,
     ScriptForLease,
     Serializable,
     SortLocks,
@@ -49,8 +52,6 @@ pub(crate) enum Advice {
     StopAfterViolation,
     UniqueConstraint { table: String, columns: Vec<String> },
     UseReturning,
-    Watch,
-    WatchBeforeWork,
 }
 
 /// A fix that the proxies or the testbed can apply without changing the application.

@@ -14,12 +14,12 @@ use crate::app::{
     },
 };
 
-/// `WATCH` needs a key to watch, and a later write to abort.
-fn watch(timeline: &Timeline<'_>, read: StepIndex) -> Option<Advice> {
+/// A script needs to know its keys, and a later write to make.
+fn script(timeline: &Timeline<'_>, read: StepIndex) -> Option<Advice> {
     let mut later = timeline.after(read).map(|step| &timeline[step].statement);
     let writes_key = later.any(|it| it.kind == Kind::Redis && it.may_change());
     let has_other_work = timeline.after(read).any(|step| timeline.is_lasting_work(step));
-    let advice = if has_other_work { Advice::WatchBeforeWork } else { Advice::Watch };
+    let advice = if has_other_work { Advice::ScriptBeforeWork } else { Advice::ScriptForCheck };
     (writes_key && !timeline[read].statement.lists_keys()).then_some(advice)
 }
 
@@ -27,7 +27,7 @@ fn explain(timeline: &Timeline<'_>, steps: [StepIndex; 3], ending: &str) -> Expl
     let [read, missed, write] = steps;
     let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
     let cause = format!("{victim} had read the key before {rival} changed it, and {ending}.");
-    Explanation::new(cause, watch(timeline, read)).at(&[read, write])
+    Explanation::new(cause, script(timeline, read)).at(&[read, write])
 }
 
 /// Only a reply tells of it, so there is nothing to fix.
@@ -118,6 +118,6 @@ pub(super) fn missing_retry(FailedRun { timeline, .. }: FailedRun<'_>) -> Option
         timeline.actor(abort)
     );
     let explanation =
-        Explanation::new(cause, Advice::Watch).at(&[abort]).beside(timeline.twin(abort));
+        Explanation::new(cause, Advice::RetryWatch).at(&[abort]).beside(timeline.twin(abort));
     Some(Explanation { hides_cycle: true, ..explanation })
 }

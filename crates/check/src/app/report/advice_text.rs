@@ -2,10 +2,14 @@
 
 use crate::app::{diagnosis::explanation::Advice, model::statement::dialect::Dialect};
 
+/// Each operation has its own process during a check, so a shared connection would pass it.
+const WATCH_LIMIT: &str =
+    "`WATCH` protects a request only on a connection that no other request shares.";
+
 pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
     let text: &str = match advice {
         Advice::AdvisoryLock => {
-            "Take an advisory lock before you check whether it exists, and hold it until the change is committed."
+            "Take an advisory lock before you check whether it exists, and hold it until the change is committed. Use one connection for all of that, which no other request shares."
         }
         Advice::CallAfterWrite => {
             "Make the write that can be refused first, and the call only if it succeeded."
@@ -29,7 +33,7 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         }
         Advice::HoldLockUntilCommit => "Hold the lock until the write is committed.",
         Advice::IdempotencyKey => {
-            "Send an idempotency key that is the same in every attempt, such as the id of the order."
+            "Send an idempotency key that is the same in every attempt, such as the id of the order. Check that the real service supports such keys, as Locklab's stub does."
         }
         Advice::InsertAndRead if dialect == Dialect::Postgres => {
             "Insert with `ON CONFLICT DO NOTHING`, and then read the row."
@@ -86,9 +90,18 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         Advice::RetryTransaction => {
             "Retry the whole transaction, from its first statement, when the database aborts it."
         }
+        Advice::RetryWatch => {
+            &format!("Start again from `WATCH` if `EXEC` returns nil. {WATCH_LIMIT}")
+        }
         Advice::RowLockForLease => {
             "A longer TTL only makes this rarer. Replace the Redis lock with a transaction that first locks a row that both need, with `FOR UPDATE`."
         }
+        Advice::ScriptBeforeWork => &format!(
+            "Check and write the key in one Lua script, and do the work outside Redis only if the script succeeded. {WATCH_LIMIT}"
+        ),
+        Advice::ScriptForCheck => &format!(
+            "Move the read, the check and the writes into one Lua script, which Redis runs atomically. {WATCH_LIMIT}"
+        ),
         Advice::ScriptForLease => {
             "A longer TTL only makes this rarer. Replace the lock with one Lua script that checks and writes."
         }
@@ -107,12 +120,8 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         Advice::UseReturning if dialect == Dialect::Postgres => {
             "Take the value from the write itself, with `RETURNING`."
         }
-        Advice::UseReturning => "Take the value from the write itself, with `LAST_INSERT_ID`.",
-        Advice::Watch => {
-            "`WATCH` the key before you read it, make all writes in one `MULTI`, and start again if `EXEC` returns nil."
-        }
-        Advice::WatchBeforeWork => {
-            "`WATCH` the key before you read it, write it in a `MULTI`, and start again if `EXEC` returns nil. Do the work outside Redis only after that."
+        Advice::UseReturning => {
+            "Take the value from the write itself, with `LAST_INSERT_ID(value)` and the insert id that your driver returns for that statement."
         }
     };
     text.to_owned()
@@ -132,9 +141,12 @@ pub(super) fn guide(advice: &Advice) -> Option<&'static str> {
             "docs/symptoms.md#deadlock-detected"
         }
         Advice::LockRow { .. } | Advice::RowLockForLease => "docs/transactions.md",
-        Advice::RedisScript | Advice::ScriptForLease => "docs/redis-fixes.md#lua-script",
+        Advice::RedisScript
+        | Advice::ScriptBeforeWork
+        | Advice::ScriptForCheck
+        | Advice::ScriptForLease => "docs/redis-fixes.md#lua-script",
         Advice::RetryTransaction | Advice::Serializable => "docs/transactions.md#isolation-levels",
-        Advice::Watch | Advice::WatchBeforeWork => "docs/redis-fixes.md#watch",
+        Advice::RetryWatch => "docs/redis-fixes.md#watch",
         _ => return None,
     })
 }

@@ -116,7 +116,7 @@ pub(super) fn fix(fix: LockFix, dialect: Dialect) -> &'static str {
             "Read and write in one transaction that first calls `pg_advisory_xact_lock`, which has no TTL."
         }
         LockFix::AdvisoryLock => {
-            "Hold `GET_LOCK`, which has no TTL, from before the first read until after the commit."
+            "Hold `GET_LOCK`, which has no TTL, from before the first read until after the commit, on one connection that no other request shares."
         }
         LockFix::OwnerScript => {
             "Make all writes in one Lua script that first checks that the lock still has this holder's token."
@@ -131,7 +131,7 @@ pub(super) fn fix(fix: LockFix, dialect: Dialect) -> &'static str {
             "Set the TTL in the command that writes the key: `SET key token NX PX ttl`."
         }
         LockFix::ReleaseAlways => {
-            "Release the lock on every path after the acquire, as in a `finally` block."
+            "Release the lock on every path after a successful acquire, as in a `finally` block."
         }
     }
 }

@@ -203,11 +203,22 @@ pub(super) fn facts(check: &CheckResult<'_>, is_pass: bool) -> Vec<Fact> {
     ));
     unchecked
         .extend(project.serve.is_some().then_some("work that starts over 4 s after the response"));
+    unchecked.extend(
+        uses_watch(check).then_some(
+            "whether requests share a Redis connection (`WATCH` protects nothing there)",
+        ),
+    );
     let skips_operations = project.recording.as_ref().is_some_and(|it| it.skips_operations);
     unchecked.extend(skips_operations.then_some("the operations in locklab.toml (omit --record)"));
     unchecked.push("your production settings");
     add("Not checked", true, Some(unchecked.join(", ")));
     facts
+}
+
+fn uses_watch(check: &CheckResult<'_>) -> bool {
+    let runs = check.pairs.iter().flat_map(|pair| &pair.baseline.serial);
+    let steps = runs.flat_map(|run| &run.steps).filter(|step| !step.is_poll);
+    steps.flat_map(|step| &step.statement.commands).any(|(name, _)| name == "WATCH")
 }
 
 fn schedules(check: &CheckResult<'_>) -> String {
