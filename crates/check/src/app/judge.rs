@@ -1,8 +1,9 @@
 //! Decides whether a recorded run is correct. Nothing here uses a server or a clock.
 
+pub(crate) mod ambiguity;
 pub(crate) mod baseline;
 pub(crate) mod baseline_gaps;
-mod cache_fill;
+pub(crate) mod cache_fill;
 pub(crate) mod comparison;
 pub(crate) mod contention;
 pub(crate) mod credibility;

@@ -16,6 +16,7 @@ mod lock_text;
 mod lock_wording;
 mod masking;
 mod overview;
+mod question;
 mod scope;
 mod short_names;
 mod sql_outline;

@@ -12,6 +12,7 @@ mod locks;
 use std::{collections::BTreeSet, env, fs, panic, path::Path};
 
 use locklab_check::app;
+use serde_json::Value;
 
 use crate::case::{Case, RECORDED, Report};
 
@@ -29,6 +30,9 @@ fn assert_case(case: &Case) -> Report {
     advice::assert_fits(name, &report);
     if case.is_of_lock() {
         locks::assert_faults(case, &runs, &report);
+    }
+    if name.starts_with("possible-") {
+        assert_asks(case, &runs, &report);
     }
 
     let anomalies = report.members("findings", "anomaly").join(", ");
@@ -58,6 +62,18 @@ fn assert_case(case: &Case) -> Report {
         assert!(json["result"] == "pass", "{name} does not pass with its file:\n{file}\n{text}");
     }
     report
+}
+
+/// A possible race leads the report, until `--strict` fails it or `--accept` silences it.
+fn assert_asks(case: &Case, runs: &Value, report: &Report) {
+    assert!(report.text.starts_with("Possible race"), "{}", report.text);
+    assert_eq!(case.judge(runs, "--strict", None).verdict(), "reply");
+    let file = case.judge(runs, "--accept", None).accepted;
+    let as_race = file.replace(r#"verdict = "reply""#, r#"verdict = "race""#);
+    for file in [file, as_race] {
+        let Report { text, .. } = case.judge(runs, "", Some(&file));
+        assert!(text.starts_with("No new failure"), "{file}\n{text}");
+    }
 }
 
 /// An accepted file without its comments and reasons.

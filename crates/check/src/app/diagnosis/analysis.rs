@@ -93,7 +93,12 @@ pub(crate) fn diagnose(
         Some((cycle, detected)) => (Some(cycle), Some(detected)),
         None => (cycle, anomaly.zip(explanation)),
     };
-    let (anomaly, explanation) = anomalies::refine(failed, anomaly).or(detected).unzip();
+    let (anomaly, mut explanation) = anomalies::refine(failed, anomaly).or(detected).unzip();
+    // The question has the fix, because the code may need none.
+    if let Some(explanation) = explanation.as_mut().filter(|_| harm.ambiguity.is_some()) {
+        explanation.advice = None;
+        explanation.candidates.clear();
+    }
     let cycle = cycle.filter(|_| !explanation.as_ref().is_some_and(|it| it.hides_cycle));
     let cycle = cycle.map_or_else(Vec::new, |cycle| vec![cycle.out, cycle.back]);
     let (mut culprits, mut steps) = match &explanation {

@@ -6,8 +6,9 @@ use crate::app::{
         failed_run::FailedRun,
         stale_read::StaleRead,
     },
-    judge::{data_keys, graph::DependencyKind, timeline::Timeline},
+    judge::{cache_fill, data_keys, graph::DependencyKind, timeline::Timeline},
     model::{
+        ids::Role,
         statement::{parsed::PLAIN_SETS, reply::Reply, sql_facts::Kind},
         step::StepIndex,
         verdict::Verdict,
@@ -42,9 +43,14 @@ pub(super) fn double_miss(stale: StaleRead<'_>) -> Option<Explanation> {
         [victim, rival].iter().all(|slot| data_keys::fills(timeline.run, slot.role(), key))
             && run.is_cache(key)
     };
+    let is_sliding = |key: &Vec<u8>| {
+        timeline[read].reply.is_empty()
+            && cache_fill::has_sliding_expiry(run.serial[0], Role::A, key)
+    };
     let cause = "Both missed the cache and filled it, which is harmless if the replies only differ in reporting a hit.";
     (run.harm.verdict == Verdict::Reply
-        && timeline[read].statement.keys.iter().any(is_filled_twice))
+        && run.harm.ambiguity.is_none()
+        && timeline[read].statement.keys.iter().any(|key| is_filled_twice(key) || is_sliding(key)))
     .then(|| Explanation::new(cause, None).at(&[read, write]))
 }
 

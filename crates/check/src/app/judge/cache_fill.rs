@@ -20,11 +20,33 @@ use crate::app::{
     },
 };
 
-/// Whether an operation has missed a key, and stored in it what it then read elsewhere.
-pub(super) fn is_fill(run: &History, role: Role, key: &[u8], has_later_work: bool) -> bool {
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum KeyUse {
+    /// The operation has missed the key, and stored in it what it then read elsewhere.
+    Fill,
+    /// A fill that a guard may make too. It does not count as work.
+    FillOrGuard,
+    Other,
+}
+
+fn sets_value(step: &Step, key: &[u8]) -> bool {
+    step.statement.keys.contains(key) && step.has_effect() && !step.statement.only_sets_ttl()
+}
+
+/// Whether only the rival's hit renews the TTL of a key. A guard may set the TTL on both paths.
+pub(crate) fn has_sliding_expiry(run: &History, role: Role, key: &[u8]) -> bool {
+    let is_renewal = |step: &Step| {
+        step.statement.keys.contains(key) && step.has_effect() && step.statement.only_sets_ttl()
+    };
+    let mut rival = run.steps_of(role.other());
+    rival.clone().any(is_renewal)
+        && !rival.any(|step| sets_value(step, key))
+        && !run.steps_of(role).any(is_renewal)
+}
+
+pub(super) fn classify(run: &History, role: Role, key: &[u8], has_later_work: bool) -> KeyUse {
     let uses_key = |step: &Step| step.statement.keys.contains(key);
-    let writes_key =
-        |step: &Step| uses_key(step) && step.has_effect() && !step.statement.only_sets_ttl();
+    let writes_key = |step: &Step| sets_value(step, key);
     let mut steps = run.steps_of(role).skip_while(|step| !uses_key(step));
     let is_miss = |reply: &Reply| reply.is_empty() || result(reply).contains("nil");
     // A script that writes when it is sent again was refused, as by a busy lock.
@@ -32,11 +54,14 @@ pub(super) fn is_fill(run: &History, role: Role, key: &[u8], has_later_work: boo
         run.steps_of(role)
             .any(|it| writes_key(it) && it.statement.label() == first.statement.label())
     };
-    if !steps.next().is_some_and(|it| it.is_read() && is_miss(&it.reply) && !is_retried(it)) {
-        return false;
+    let is_probe = |step: &Step| step.is_read() || step.statement.only_sets_ttl();
+    if !steps.next().is_some_and(|it| is_probe(it) && is_miss(&it.reply) && !is_retried(it)) {
+        return KeyUse::Other;
     }
-    if run.exchanges_of(role).all(|it| it.request.starts_with("GET ")) {
-        return true;
+    if has_sliding_expiry(run, role, key)
+        || run.exchanges_of(role).all(|it| it.request.starts_with("GET "))
+    {
+        return KeyUse::Fill;
     }
 
     let rival = run.steps_of(role.other());
@@ -60,7 +85,7 @@ pub(super) fn is_fill(run: &History, role: Role, key: &[u8], has_later_work: boo
     let shared = if is_repeated { &own & &response(run, role.other()) } else { own.clone() };
     // A hit would return what is stored, as the miss does. Case: `twin-guard_record`.
     if !stored.is_disjoint(&own) && stored.is_disjoint(&shared) && !has_later_work {
-        return false;
+        return KeyUse::Other;
     }
     let is_pickle = value.as_str().and_then(encoding::binary).is_some();
     let is_served = !stored.is_disjoint(&shared)
@@ -80,11 +105,18 @@ pub(super) fn is_fill(run: &History, role: Role, key: &[u8], has_later_work: boo
         || run.state.key_changes.iter().flatten().any(|it| it.key.1 == key && !it.has_ttl);
 
     // If a guard protects later work, the lack of that work still shows the refusal.
-    if is_copied {
-        is_served || is_data || has_later_work
+    let is_fill = if is_copied {
+        is_served && !is_persistent || has_later_work
     } else {
         let may_be_derived = is_served || is_data && (is_untraceable || has_later_work);
         !sources.is_empty() && !is_persistent && may_be_derived
+    };
+    if is_fill {
+        KeyUse::Fill
+    } else if is_copied && (is_served || is_data) {
+        KeyUse::FillOrGuard
+    } else {
+        KeyUse::Other
     }
 }
 

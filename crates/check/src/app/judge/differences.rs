@@ -9,8 +9,7 @@ use crate::{
             baseline::Baseline,
             comparison::{
                 pattern::{Pattern, Sample},
-                record::Source,
-                record_diff::{Cell, DiffKind, RecordDiff},
+                record_diff::{DiffKind, RecordDiff},
             },
             outcome::{Outcome, Run},
             references::{Reference, References},
@@ -157,17 +156,8 @@ fn in_keys<'a>(
         let mismatches: Option<Vec<_>> =
             patterns.iter().map(|pattern| pattern.mismatch(value, outcome.clock)).collect();
         if let Some([value, serial_value]) = mismatches.into_iter().flatten().next() {
-            let cell = Cell { value, serial_value, ..Cell::default() };
-            differences.push(Difference::KeyValue(
-                key.clone(),
-                RecordDiff {
-                    source: Source::Redis,
-                    name: String::from_utf8_lossy(&key.1).into_owned(),
-                    row: Vec::new(),
-                    kind: DiffKind::Changed { cells: vec![cell] },
-                    is_unkeyed_call: false,
-                },
-            ));
+            let diff = RecordDiff::of_key(&key.1, value, serial_value);
+            differences.push(Difference::KeyValue(key.clone(), diff));
         }
     }
     differences

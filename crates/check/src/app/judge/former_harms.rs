@@ -13,6 +13,9 @@ pub(crate) fn of(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
     let mut harms = without_refusals(run, baseline);
     harms.extend(with_keys_as_cache(harm, run));
     harms.extend(beside_other_orders(harm, run, baseline));
+    // A possible race was a race with the right data.
+    let as_race = || Harm { verdict: Verdict::Race, differences: Vec::new(), ..harm.clone() };
+    harms.extend(harm.ambiguity.is_some().then(as_race));
     let has_draws = !run.outcome.random_members.is_empty();
     harms.extend(has_draws.then(|| with_members_in_names(harm.clone())));
     harms

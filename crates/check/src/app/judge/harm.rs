@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::app::{
     judge::{
+        ambiguity::Ambiguity,
         comparison::{record::Source, record_diff::RecordDiff},
         references::Reference,
     },
@@ -18,12 +19,20 @@ pub(crate) struct Harm {
     /// The serial order that the differences are relative to, and which operations succeed in it.
     pub nearest: Plan,
     pub serial_successes: BTreeSet<Role>,
+    /// Present if only the user can tell whether it is a race.
+    pub ambiguity: Option<Ambiguity>,
 }
 
 impl Harm {
     pub(super) fn new(verdict: Verdict, differences: Vec<RecordDiff>, nearest: &Reference) -> Self {
         let serial_successes = nearest.succeeded().clone();
-        Self { verdict, differences, nearest: nearest.plan.clone(), serial_successes }
+        Self {
+            verdict,
+            differences,
+            nearest: nearest.plan.clone(),
+            serial_successes,
+            ambiguity: None,
+        }
     }
 
     /// What differs, as values of `--ignore`.
@@ -41,7 +50,11 @@ impl Harm {
 
     /// Whether these earlier harms include all of this one.
     pub(crate) fn is_covered_by<'a>(&self, earlier: impl Iterator<Item = &'a Self>) -> bool {
-        let same: Vec<&Self> = earlier.filter(|it| it.verdict == self.verdict).collect();
+        // A plain warning must not hide a possible race.
+        let is_same = |it: &&Self| {
+            it.verdict == self.verdict && (self.ambiguity.is_none() || it.ambiguity.is_some())
+        };
+        let same: Vec<&Self> = earlier.filter(is_same).collect();
         let known: BTreeSet<String> = same.iter().flat_map(|it| it.subjects()).collect();
         let is_known = |it: &String| {
             known.contains(it)

@@ -14,8 +14,12 @@ use std::{
 use crate::{
     app::{
         judge::{
+            ambiguity::{self, Ambiguity},
             baseline::Baseline,
-            comparison::record_diff::RecordDiff,
+            comparison::{
+                record,
+                record_diff::{MISSING, RecordDiff},
+            },
             credibility, data_keys,
             differences::{self, Difference},
             gap::{self, Gap, Gaps},
@@ -57,13 +61,39 @@ pub(crate) fn judge(
     };
     let candidates = candidates(&run.outcome, experiment, &baseline.references, &empty);
     let closest = candidates.into_iter().map(compare).min_by_key(distance);
-    closest.unwrap_or_else(|| {
+    let mut judgement = closest.unwrap_or_else(|| {
         // Some differences in keys and tokens are tolerated, so an order that does not match may pass it.
         let may_pass = run.state.key_changes.is_some() || run.outcome.has_expired_lease;
         let peers = baseline.references.peers(&run.outcome).filter(|_| may_pass);
         let passing = peers.map(compare).find(|judgement| judgement.harms.is_empty());
         passing.unwrap_or_else(|| compare(baseline.references.nearest(&run.outcome)))
-    })
+    });
+    add_ambiguity(&mut judgement, run, baseline);
+    judgement
+}
+
+/// This follows the choice of the serial order, so that a warning cannot lead to a failure.
+fn add_ambiguity(
+    Judgement { harms, excuses, .. }: &mut Judgement,
+    run: &Run,
+    baseline: &Baseline<'_>,
+) {
+    if let Some(harm) = harms.iter_mut().find(|harm| harm.verdict == Verdict::Reply) {
+        harm.ambiguity = ambiguity::guard_or_cache(run, baseline);
+    } else if excuses.contains(&Excuse::SharedWork)
+        && !harms.iter().any(|harm| harm.verdict.subsumes(Verdict::Reply))
+        && ambiguity::second_reports_failure(baseline)
+    {
+        let nearest = baseline.references.nearest(&run.outcome);
+        let replies =
+            differences::list(run, nearest, baseline).into_iter().filter_map(|it| match it {
+                Difference::Reply(diff) => Some(diff),
+                _ => None,
+            });
+        let harm = Harm::new(Verdict::Reply, replies.collect(), nearest);
+        harms.push(Harm { ambiguity: Some(Ambiguity::SplitWork), ..harm });
+        harms.sort_by_key(|harm| harm.verdict);
+    }
 }
 
 /// The serial orders that a run may be equivalent to.
@@ -171,11 +201,23 @@ fn consequence(comparison: &Comparison<'_>, difference: Difference) -> Consequen
         Difference::ReplyRenaming => {
             Consequence::Gap(Gap::UncomparedValue, "the ids in a reply".to_owned())
         }
+        Difference::ExtraKey(key) if is_orphan(comparison, &key) => {
+            let value = record::text(&comparison.run.outcome.keys[&key]);
+            let diff = RecordDiff::of_key(&key.1, value, MISSING.to_owned());
+            Consequence::Harm(Verdict::Cache, Some(diff))
+        }
         Difference::ExtraKey(key) => key_gap(&key, "which no serial run with these rows leaves"),
         Difference::MissingKey(key) => key_gap(&key, "which is gone with what was added to it"),
         Difference::Message(name) => Consequence::Gap(Gap::UncomparedEffect, name),
         Difference::StackTrace(process) => Consequence::Gap(Gap::LoggedError, process.to_owned()),
     }
+}
+
+/// Whether a key that the serial order lacks is no cache, and has no other difference.
+/// Case: `redis-orphan_key`.
+fn is_orphan(Comparison { run, differences, .. }: &Comparison<'_>, key: &KeyId) -> bool {
+    let is_compared = |it: &Difference| matches!(it, Difference::KeyValue(own, _) if own == key);
+    !data_keys::is_cache(&[run], &key.1) && !differences.iter().any(is_compared)
 }
 
 /// Whether an error without a class may be how optimistic locking reports its conflict. It is not if

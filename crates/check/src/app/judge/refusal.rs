@@ -7,10 +7,16 @@
 //! B:               INSERT audit -> {"success": false}
 //! ```
 
-use std::{collections::BTreeSet, slice};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    slice,
+};
 
 use crate::app::{
-    judge::{cache_fill, writes},
+    judge::{
+        cache_fill::{self, KeyUse},
+        writes,
+    },
     model::{
         behavior::{self, Behavior, LastingWrite, ReplyDistance, ReplyWords, Writes},
         encoding,
@@ -101,25 +107,39 @@ pub(super) fn reply(run: &History, role: Role) -> ReplyWords {
     response.map(|response| ReplyWords::of(response, &run.new_ids())).unwrap_or_default()
 }
 
-pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
-    let ids = run.new_ids();
-    let reads = Vec::from_iter(run.steps_of(role).filter(|step| step.is_read()));
+fn work<'a>(run: &'a History, role: Role, ignored: &Ignored) -> Vec<&'a Step> {
     let is_work = |step: &&Step| match step.statement.kind {
         // A cache hit may renew its key, and TTLs are not compared.
         Kind::Redis if step.statement.only_sets_ttl() => false,
         Kind::Redis => writes::is_lasting(run, step, ignored) && !is_lock_or_session(run, step),
         _ => writes::is_lasting_work(run, step, ignored),
     };
+    run.steps_of(role).filter(is_work).collect()
+}
 
+/// The Redis keys that an operation writes, each with what that looks like.
+pub(super) fn key_uses<'a>(
+    run: &'a History,
+    role: Role,
+    ignored: &Ignored,
+) -> BTreeMap<&'a Vec<u8>, KeyUse> {
+    let work = work(run, role, ignored);
+    let keys = BTreeSet::from_iter(work.iter().flat_map(|step| &step.statement.keys));
+    let classify = |key: &'a Vec<u8>| {
+        let has_later_work = work.last().is_some_and(|last| !last.statement.keys.contains(key));
+        (key, cache_fill::classify(run, role, key, has_later_work))
+    };
+    keys.into_iter().map(classify).collect()
+}
+
+pub(super) fn writes(run: &History, role: Role, ignored: &Ignored) -> Writes {
+    let ids = run.new_ids();
+    let reads = Vec::from_iter(run.steps_of(role).filter(|step| step.is_read()));
+    let uses = key_uses(run, role, ignored);
     let mut writes = Writes::new();
-    let work = Vec::from_iter(run.steps_of(role).filter(is_work));
-    let mut fills = BTreeSet::from_iter(work.iter().flat_map(|step| &step.statement.keys));
-    fills.retain(|key| {
-        let has_later_work = work.last().is_some_and(|last| !last.statement.keys.contains(*key));
-        cache_fill::is_fill(run, role, key, has_later_work)
-    });
-    for Step { statement, reply, .. } in work {
-        if !statement.keys.is_empty() && statement.keys.iter().all(|key| fills.contains(key)) {
+    for Step { statement, reply, .. } in work(run, role, ignored) {
+        if !statement.keys.is_empty() && statement.keys.iter().all(|key| uses[key] != KeyUse::Other)
+        {
             continue;
         }
         let appends =

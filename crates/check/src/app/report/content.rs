@@ -76,6 +76,13 @@ pub(super) struct OutdatedContent {
 }
 
 impl Content {
+    /// Whether it is a pass with neither a possible race nor a faulty lock.
+    pub(super) fn is_clean_pass(&self) -> bool {
+        self.result == Conclusion::Pass
+            && self.findings.iter().all(|finding| finding.question.is_none())
+            && self.locks.iter().all(|lock| lock.faults.is_empty())
+    }
+
     pub(super) fn short_names(&self) -> ShortNames {
         let mut names =
             ShortNames::of(self.pairs.iter().flat_map(|pair| pair.operations.iter().flatten()));
@@ -230,6 +237,8 @@ pub(super) struct FindingContent {
     #[serde(skip)]
     pub lock_remark: Option<String>,
     pub fix: Option<Fix>,
+    /// Present for a possible race.
+    pub question: Option<Question>,
     /// The kind of its advice.
     #[serde(skip)]
     pub advice: Option<&'static str>,
@@ -250,6 +259,14 @@ pub(super) struct FindingContent {
     /// Whether the text shows it without `--details`.
     #[serde(skip)]
     pub is_notable: bool,
+}
+
+/// What only the user can tell, and what to do for each answer.
+#[derive(Debug, Serialize)]
+pub(super) struct Question {
+    pub text: String,
+    pub if_broken: String,
+    pub if_correct: String,
 }
 
 #[derive(Debug, Serialize)]

@@ -28,7 +28,7 @@ use crate::{
         report::{
             advice_text,
             content::{DependencyContent, FindingContent, Fix, FixStatus, Line, Measurement},
-            finding_title, lock_wording, masking,
+            finding_title, lock_wording, masking, question,
             transcript::Transcript,
         },
         results::finding::{Finding, FollowUp},
@@ -95,6 +95,7 @@ pub(super) fn finding(finding: &Finding, operations: &OperationPair<'_>) -> Find
         anomaly: diagnosis.anomaly,
         cause: explanation.map(|it| it.cause.clone()),
         fix: fix(finding, operations),
+        question: harm.ambiguity.as_ref().map(|it| question::of(it, operations.project)),
         advice: diagnosis.advice().map(Into::into),
         ignore: Some(ignore).filter(|it| !it.is_empty() && can_ignore),
         replay: operations.replay(&run.plan, run.fault).map(|it| it.to_string()),

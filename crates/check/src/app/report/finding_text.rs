@@ -109,6 +109,11 @@ impl FindingText<'_> {
 
     fn write_advice(self, writer: &mut Writer) {
         let finding = self.finding;
+        if let Some(question) = &finding.question {
+            writer.paragraph(0, &question.text, Style::new().bold());
+            writer.paragraph(INDENT, &question.if_broken, Style::new());
+            writer.paragraph(INDENT, &question.if_correct, Style::new());
+        }
         if let Some(fix) = &finding.fix {
             let guide = finding
                 .guide

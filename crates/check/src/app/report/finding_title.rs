@@ -8,10 +8,11 @@ use crate::{
     app::{
         diagnosis::other_order::OtherOrder,
         judge::{
+            ambiguity::Ambiguity,
             comparison::{
                 key_records,
                 record::{CALL_ORDER, Source},
-                record_diff::{Cell, DiffKind, RecordDiff},
+                record_diff::{Cell, DiffKind, MISSING, RecordDiff},
             },
             outcome::{Run, UnhandledError},
         },
@@ -189,6 +190,7 @@ fn excerpts(one: &str, other: &str) -> [String; 2] {
         let rest: String = value.chars().skip(skipped).collect();
         let is_bare = value.parse::<f64>().is_ok()
             || value == "NULL"
+            || value == MISSING
             || value.starts_with("now ")
             || value.starts_with("a value of");
         let text = format!("{}{}", if skipped > 0 { "…" } else { "" }, shorten(&rest, VALUE_MAX));
@@ -214,14 +216,16 @@ pub(super) fn title(
             || !operations.has_one_operation()
             || !text.contains(" (A)") && !text.contains(" (B)")
     });
-    let pair = pair
-        .map(|[a, b]| if a == b { format!(" in {a}") } else { format!(" between {a} and {b}") })
-        .unwrap_or_default();
+    let pair = pair.as_ref().map(pair_phrase).unwrap_or_default();
     match finding.severity {
         Severity::Failure | Severity::Accepted => format!("{failure}{pair}: {text}."),
         Severity::Warning => format!("Warning ({}){pair}: {text}.", label(finding)),
         Severity::Note => format!("Note ({}){pair}: {text}.", label(finding)),
     }
+}
+
+pub(super) fn pair_phrase([a, b]: &[String; 2]) -> String {
+    if a == b { format!(" in {a}") } else { format!(" between {a} and {b}") }
 }
 
 /// Why the serial order that the title does not name is no match either.
@@ -395,6 +399,10 @@ fn describe_harm(
         ),
         Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
         Verdict::LateRelease | Verdict::NoTtl | Verdict::LockLeak => ("Lock", String::new()),
+        Verdict::Reply if harm.ambiguity == Some(Ambiguity::SplitWork) => {
+            let reply = first.map(|it| format!(", and {it}")).unwrap_or_default();
+            ("Reply", format!("each operation did only a part of the work{reply}"))
+        }
         Verdict::Reply => ("Reply", first.unwrap_or_default()),
         Verdict::Cache if is_unknown_key(finding) => ("Redis key", first.unwrap_or_default()),
         Verdict::Cache | Verdict::Procedure => ("Cache", first.unwrap_or_default()),

@@ -93,11 +93,14 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
     let advice = Vec::from_iter(bottleneck.map(|advice| format!("--time was up. {advice}")));
     let reason = reason.into_iter().chain(advice).reduce(|one, next| format!("{one}\n{next}"));
     let locks = lock_content::of(check);
-    let (result, headline) = match (failure, &reason) {
+    let (result, mut headline) = match (failure, &reason) {
         (Some(failure), _) => (Conclusion::Fail, failure.title.clone()),
         (None, Some(_)) => (Conclusion::Inconclusive, inconclusive_line(check, &caveats)),
         (None, None) => (Conclusion::Pass, pass_line(check, &findings, &locks, &caveats)),
     };
+    if let Some(sentences) = findings.iter().find_map(possible_race).filter(|_| failure.is_none()) {
+        headline = format!("{sentences} {headline}");
+    }
     let outdated = check.outdated_entries().into_iter().map(outdated).collect();
     Content {
         result,
@@ -112,6 +115,12 @@ pub(super) fn content(check: &CheckResult<'_>) -> Content {
         caveats,
         facts: scope::facts(check, result == Conclusion::Pass),
     }
+}
+
+fn possible_race(finding: &FindingContent) -> Option<String> {
+    let question = &finding.question.as_ref()?.text;
+    let place = finding.operations.as_ref().map(finding_title::pair_phrase).unwrap_or_default();
+    Some(format!("Possible race{place}. {question}"))
 }
 
 /// Each reason why pairs are inconclusive, after their names.

@@ -29,7 +29,8 @@ pub(super) fn render(content: &Content) -> Markup {
     let (first, rest) = content.headline.split_once(". ").unwrap_or((&content.headline, ""));
     let names = content.short_names();
     let (class, label) = match content.result {
-        Conclusion::Pass => ("pill right", "PASS"),
+        Conclusion::Pass if content.is_clean_pass() => ("pill right", "PASS"),
+        Conclusion::Pass => ("pill", "NO FAILURE"),
         _ => ("pill not-passed", "INCONCLUSIVE"),
     };
     html! {
@@ -115,6 +116,9 @@ fn finding(finding: &FindingContent, number: usize, names: &ShortNames) -> Marku
                 p { b { (anomaly) ":" } " " (linked(cause)) }
             }
             @if let Some(basis) = finding.basis() { p { (linked(basis)) } }
+            @if let Some(question) = &finding.question {
+                p.fix { b { (question.text) } br; (linked(&question.if_broken)) br; (question.if_correct) }
+            }
             @if let Some(fix) = &finding.fix {
                 p.fix {
                     b { (fix.status) ":" } " " (linked(&fix.text))

@@ -25,6 +25,12 @@ pub(super) fn key((_, key): &KeyId, project: &Project) -> String {
     project.secrets.mask_output(&encoding::text(key))
 }
 
+/// The flag that leaves out a key, whatever its ids are.
+pub(super) fn ignore_flag(key: &KeyId, project: &Project) -> String {
+    let name = masked_lock_name(key, |it| project.secrets.mask_output(it));
+    format!("--ignore {}", shell_words(&[prefix_pattern(&name).into()]))
+}
+
 pub(super) fn capitalized(text: &str) -> String {
     let mut characters = text.chars();
     characters
@@ -98,13 +104,10 @@ pub(super) fn remark(lock: &LockDiagnosis, project: &Project) -> Option<String> 
         LockFault::LeaseExpired => Some(
             "The expiry was forced, so a timeout shorter than the TTL could not fire.".to_owned(),
         ),
-        LockFault::LockLeak => {
-            let name = masked_lock_name(&lock.key, |it| project.secrets.mask_output(it));
-            Some(format!(
-                "If that is a deliberate delay, pass --ignore {}.",
-                shell_words(&[prefix_pattern(&name).into()])
-            ))
-        }
+        LockFault::LockLeak => Some(format!(
+            "If that is a deliberate delay, pass {}.",
+            ignore_flag(&lock.key, project)
+        )),
         LockFault::LateRelease | LockFault::NoTtl => None,
     }
 }

@@ -8,7 +8,7 @@ use locklab_report::{Report, counted};
 use crate::app::report::{
     content::{Conclusion, Content, Fact, FindingContent, REFUSED},
     finding_text::FindingText,
-    lock_content, lock_text, overview,
+    lock_text, overview,
     short_names::ShortNames,
     text_writer::{INDENT, Verbosity, Writer},
 };
@@ -42,9 +42,7 @@ pub(super) fn render(
 ) -> String {
     let mut writer = Writer::new(width.clamp(*WIDTH.start(), *WIDTH.end()), verbosity);
     if content.result != Conclusion::Fail {
-        let is_clean =
-            content.result == Conclusion::Pass && lock_content::caveat(&content.locks).is_none();
-        let colour = if is_clean { AnsiColor::Green } else { AnsiColor::Yellow };
+        let colour = if content.is_clean_pass() { AnsiColor::Green } else { AnsiColor::Yellow };
         writer.paragraph(0, &content.headline, colour.on_default().bold());
         writer.reason(content);
     }

@@ -14,7 +14,10 @@ type Site<'a> = (Label, &'a [SourceLine]);
 pub(super) fn is_shared(one: &Finding, other: &Finding) -> bool {
     let kind = |it: &Finding| (it.harm.verdict, it.diagnosis.advice().map(mem::discriminant));
     let [own_lock, other_lock] = [one, other].map(|it| it.lock.as_ref().map(|lock| &lock.key));
-    if kind(one) != kind(other) || own_lock != other_lock {
+    if kind(one) != kind(other)
+        || own_lock != other_lock
+        || one.harm.ambiguity != other.harm.ambiguity
+    {
         return false;
     }
     let is_one_pair = one.fingerprint.operations == other.fingerprint.operations;

@@ -50,9 +50,10 @@ impl Finding {
     }
 
     /// Lower values come first in a report.
-    pub(super) fn rank(&self) -> (Severity, Tier, Impact, Verdict) {
+    pub(super) fn rank(&self) -> impl Ord + use<> {
         let impact = Impact::of_harm(&self.harm, &self.run.outcome.succeeded);
-        (self.severity, Tier::of(&self.harm), impact, self.harm.verdict)
+        let is_plain_warning = self.severity == Severity::Warning && self.harm.ambiguity.is_none();
+        (self.severity, is_plain_warning, Tier::of(&self.harm), impact, self.harm.verdict)
     }
 }
 

@@ -140,6 +140,7 @@ impl LockResult<'_> {
             differences: Vec::new(),
             nearest: run.plan.prefix(0),
             serial_successes: run.outcome.succeeded.clone(),
+            ambiguity: None,
         });
         let sources = self.evidence.sources.get(&proof.run).cloned().unwrap_or_default();
         let operations = &self.baseline.operations;

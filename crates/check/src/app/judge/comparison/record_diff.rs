@@ -51,7 +51,23 @@ pub(crate) struct Cell {
     pub is_present_time: bool,
 }
 
+/// Stands for the value of a Redis key that does not exist.
+pub(crate) const MISSING: &str = "missing";
+
 impl RecordDiff {
+    /// In a Redis key beside an SQL database.
+    pub(crate) fn of_key(key: &[u8], value: String, serial_value: String) -> Self {
+        Self {
+            source: Source::Redis,
+            name: String::from_utf8_lossy(key).into_owned(),
+            row: Vec::new(),
+            kind: DiffKind::Changed {
+                cells: vec![Cell { value, serial_value, ..Cell::default() }],
+            },
+            is_unkeyed_call: false,
+        }
+    }
+
     /// The values of `--ignore` that hide it.
     pub(crate) fn subjects(&self) -> Vec<String> {
         match &self.kind {

@@ -1,0 +1,42 @@
+//! Finds the runs whose steps a broken and a correct program can both have. Such a run is a warning,
+//! and the report asks the user which program it is.
+
+use crate::app::{
+    judge::{baseline::Baseline, cache_fill::KeyUse, outcome::Run, refusal},
+    model::ids::Role,
+};
+
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(crate) enum Ambiguity {
+    /// Both operations missed this Redis key and wrote it. Case: `possible-guard`.
+    GuardOrCache(Vec<u8>),
+    /// Each did a part of the work: a shared batch, or half a booking. Case: `possible-booking`.
+    SplitWork,
+}
+
+pub(super) fn guard_or_cache(run: &Run, baseline: &Baseline<'_>) -> Option<Ambiguity> {
+    let ignored = &baseline.observer.ignored;
+    let written = Role::OPERATIONS.map(|role| refusal::key_uses(run, role, ignored));
+    // Only a serial run has a hit to compare the miss with.
+    let mut serial = Role::OPERATIONS
+        .into_iter()
+        .flat_map(|first| refusal::key_uses(baseline.starting_with(first), first, ignored));
+    let (key, _) = serial.find(|(key, usage)| {
+        *usage == KeyUse::FillOrGuard && written.iter().all(|keys| keys.contains_key(key))
+    })?;
+    Some(Ambiguity::GuardOrCache(key.clone()))
+}
+
+/// Whether an operation reports a failure only when it runs second. A second buyer does, but a job
+/// that finds nothing to do mostly does not.
+pub(super) fn second_reports_failure(baseline: &Baseline<'_>) -> bool {
+    let reports_failure = |role: Role, first: Role| {
+        baseline.starting_with(first).exchanges_of(role).any(|response| {
+            let body = String::from_utf8_lossy(&response.body);
+            !response.is_ok() || body.contains("false") || body.contains("error")
+        })
+    };
+    Role::OPERATIONS
+        .into_iter()
+        .any(|role| reports_failure(role, role.other()) && !reports_failure(role, role))
+}
