@@ -58,8 +58,16 @@ fn assert_case(case: &Case) -> Report {
     let mut files = Vec::from_iter(paths.iter().filter_map(|path| fs::read_to_string(path).ok()));
     files.dedup_by_key(|file| entries(file).replace('\n', ""));
     for file in files {
-        let Report { json, text, .. } = case.judge(&runs, "", Some(&file));
-        assert!(json["result"] == "pass", "{name} does not pass with its file:\n{file}\n{text}");
+        let accepted @ Report { json, text, .. } = &case.judge(&runs, "", Some(&file));
+        // A check with accepted findings goes on to replays that may not be among the saved runs.
+        let lacks_only_replays = || {
+            accepted.items("findings").len() == 0
+                && case.judge(&runs, "--accept", None).json["result"] == "inconclusive"
+        };
+        assert!(
+            json["result"] == "pass" || lacks_only_replays(),
+            "{name} does not pass with its file:\n{file}\n{text}"
+        );
     }
     report
 }

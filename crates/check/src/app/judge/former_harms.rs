@@ -3,7 +3,13 @@
 
 use crate::app::{
     judge::{
-        baseline::Baseline, comparison::record::Source, harm::Harm, outcome::Run,
+        baseline::Baseline,
+        comparison::{
+            record::{CALL_ORDER, Source},
+            record_diff::{Cell, DiffKind},
+        },
+        harm::Harm,
+        outcome::Run,
         references::Reference,
     },
     model::{exchange::Exchange, ids::Role, plan::Experiment, redis_key, verdict::Verdict},
@@ -13,12 +19,34 @@ pub(crate) fn of(harm: &Harm, run: &Run, baseline: &Baseline<'_>) -> Vec<Harm> {
     let mut harms = without_refusals(run, baseline);
     harms.extend(with_keys_as_cache(harm, run));
     harms.extend(beside_other_orders(harm, run, baseline));
+    harms.extend(as_call_order(harm.clone()));
     // A possible race was a race with the right data.
     let as_race = || Harm { verdict: Verdict::Race, differences: Vec::new(), ..harm.clone() };
     harms.extend(harm.ambiguity.is_some().then(as_race));
     let has_draws = !run.outcome.random_members.is_empty();
     harms.extend(has_draws.then(|| with_members_in_names(harm.clone())));
     harms
+}
+
+/// Calls that have swapped their values arrived in the wrong order. Which of the two was reported
+/// depended on the build. Case: `outside-overtaken_put`.
+fn as_call_order(mut harm: Harm) -> Option<Harm> {
+    let calls = harm.differences.iter_mut().filter(|it| it.source == Source::Call);
+    let mut cells = Vec::from_iter(calls.flat_map(|call| match &mut call.kind {
+        DiffKind::Changed { cells } => &mut cells[..],
+        _ => &mut [],
+    }));
+    let is_swapped = |cell: &Cell| {
+        cells.iter().any(|it| {
+            (&it.column, &it.value, &it.serial_value)
+                == (&cell.column, &cell.serial_value, &cell.value)
+        })
+    };
+    if cells.is_empty() || !cells.iter().all(|cell| is_swapped(cell)) {
+        return None;
+    }
+    cells.iter_mut().for_each(|cell| cell.column = CALL_ORDER.to_owned());
+    Some(harm)
 }
 
 /// A random member was part of the name of its key. Case: `twin-redis-voucher`.
