@@ -25,7 +25,7 @@ use crate::{
     },
     request::{
         client::Client,
-        param_table::{FORMAT, PRODUCT_QUERY, STORE_STRATEGY, parameters},
+        param_table::{FORMAT, PRODUCT, STORE_STRATEGY, parameters},
         param_types::Format,
         params::Fields,
     },
@@ -48,7 +48,7 @@ const JSON_LINES: &str = "application/jsonl";
 const EDN: &str = "application/edn";
 
 parameters!(HistoryParameters: STORE_STRATEGY, FORMAT);
-parameters!(HistoryQueryParameters: PRODUCT_QUERY, STORE_STRATEGY, FORMAT);
+parameters!(HistoryQueryParameters: PRODUCT, STORE_STRATEGY, FORMAT);
 
 /// One event of a purchase. Each line of the response holds one event.
 #[derive(Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, ToSchema)]

@@ -21,7 +21,7 @@ use utoipa::{
 
 use crate::{
     request::{
-        param_table::{PRODUCT, PRODUCT_QUERY, Parameters, STORE_STRATEGY, parameters},
+        param_table::{PRODUCT, Parameters, STORE_STRATEGY, parameters},
         param_types::Input,
         params::Fields,
     },
@@ -46,7 +46,7 @@ pub const READERS_MAX: usize = 1;
 const READERS_TIMEOUT: Duration = Duration::from_secs(10);
 
 parameters!(LookupParameters: STORE_STRATEGY);
-parameters!(QueryParameters: PRODUCT_QUERY, STORE_STRATEGY);
+parameters!(QueryParameters: PRODUCT, STORE_STRATEGY);
 
 pub struct ProductPathParam;
 
@@ -86,15 +86,10 @@ pub fn product_from_path(
 /// segments `.` and `..` from paths, so only a query reaches every product.
 ///
 /// # Errors
-/// The product is missing, or a parameter is invalid.
+/// The product or a parameter is not valid.
 pub fn product_from_query(uri: &Uri, known: Parameters) -> Result<(Product, Fields<'_>), Problem> {
     let mut fields = Fields::query(uri.query(), known)?;
-    let product = fields.take(&PRODUCT_QUERY)?.ok_or_else(|| {
-        let path = uri.path();
-        Problem::unknown_route(format!(
-            "the product name is missing. Use {path}/NAME or {path}?product=NAME"
-        ))
-    })?;
+    let product = fields.take_or_default(&PRODUCT)?;
     Ok((product, fields))
 }
 

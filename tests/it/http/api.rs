@@ -111,6 +111,21 @@ async fn get_takes_no_body_and_head_buys_nothing() {
 }
 
 #[tokio::test]
+async fn a_read_without_a_product_is_about_the_default_one() {
+    let server = Server::start(&[]);
+    server.reset("other", 3).await;
+    let sale = server.post("/purchase?ttl=60s").await;
+    for route in ["/stock", "/audit"] {
+        let reply = server.get(route).await.with_status(200);
+        assert_eq!(reply.json["product_id"], "default");
+        assert_eq!(reply.json["sold"], 1);
+        assert_eq!(server.get(&format!("{route}?product_id=other")).await.json["initial"], 3);
+    }
+    let history = server.get("/history").await.with_status(200);
+    assert!(history.text.contains(sale.json["order_id"].as_str().unwrap()), "{}", history.text);
+}
+
+#[tokio::test]
 async fn unknown_routes_methods_and_products() {
     let server = Server::start(&[]);
     let reply = server.get("/purchases").await.with_status(404);

@@ -153,7 +153,6 @@ async fn every_route_and_link_reaches_a_product_named_with_dots() {
             assert!(is_product_link, "{path}: {}", reply.text);
         }
     }
-    assert!(server.get("/audit").await.with_status(404).text.contains("/audit?product=NAME"));
     server.get("/audit?product=a%20b").await.with_status(400);
 }
 

@@ -19,11 +19,11 @@ use crate::http::{
 };
 use locklab_api::{
     product_lookup::{
-        LookupParameters, ProductPath, ProductPathParam, QueryParameters, product_from_path,
-        product_from_query, with_audit_input,
+        LookupParameters, ProductPath, ProductPathParam, product_from_path, product_from_query,
+        with_audit_input,
     },
     request::{
-        param_table::{PRODUCT_QUERY, STORE_STRATEGY},
+        param_table::{PRODUCT_QUERY, STORE_STRATEGY, parameters},
         params::{Fields, pairs},
     },
     response::problem::Problem,
@@ -49,12 +49,14 @@ const AUDIT_TIMEOUT: Duration = Duration::from_secs(2);
 const TIMELINE_WIDTH: i32 = 960;
 const HOLDERS_MAX: usize = 30;
 
+parameters!(PageParameters: PRODUCT_QUERY, STORE_STRATEGY);
+
 /// Lists recently requested products with their audit results, or shows the specified product.
 #[utoipa::path(
     get,
     path = "/products",
     tag = "pages",
-    params(QueryParameters),
+    params(PageParameters),
     responses((status = 200, description = "A page", body = String, content_type = "text/html"),
               (status = 404, description = "Product not found"),
               (status = 500, description = "A data store error or an internal error"))
@@ -63,11 +65,11 @@ pub async fn products(State(app): State<Arc<App>>, uri: Uri) -> Result<Page, Pro
     let query = pairs(uri.query().unwrap_or_default().as_bytes());
     let has = |parameter: &str| query.iter().any(|(name, _)| name == parameter);
     if has(PRODUCT_QUERY.name) {
-        return one(&app, product_from_query(&uri, QueryParameters::ALL)?).await;
+        return one(&app, product_from_query(&uri, PageParameters::ALL)?).await;
     }
     if STORE_STRATEGY.names().any(has) {
         // The list does not depend on the strategy, but it has to be valid.
-        Fields::query(uri.query(), QueryParameters::ALL)?.take(&STORE_STRATEGY)?;
+        Fields::query(uri.query(), PageParameters::ALL)?.take(&STORE_STRATEGY)?;
     }
     Ok(list(&app).await)
 }
