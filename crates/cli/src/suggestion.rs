@@ -59,7 +59,7 @@ const ALIASES: &[(&str, &str)] = &[
     // Routes and commands.
     ("purchase", "buy order orders checkout sell"),
     ("reset", "restock init"),
-    ("livez", "health healthz healthcheck ping liveness"),
+    ("livez", "healthcheck ping liveness"),
     ("readyz", "ready readiness status"),
     ("openapi.json", "openapi swagger swagger.json api-docs"),
     ("serve", "run start up"),

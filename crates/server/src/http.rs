@@ -50,6 +50,8 @@ fn routes() -> OpenApiRouter<Arc<App>> {
         .routes(routes!(ui::events::events))
         .routes(routes!(api::status::strategies))
         .routes(routes!(api::status::livez))
+        .routes(routes!(api::status::health))
+        .routes(routes!(api::status::healthz))
         .routes(routes!(api::status::readyz))
         .routes(compressed(routes!(api::status::metrics)))
         .routes(routes!(api::status::openapi))

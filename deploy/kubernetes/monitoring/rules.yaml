@@ -648,14 +648,14 @@ spec:
           expr: |
             sum without (instance, http_request_method, http_route, http_response_status_code) (
               rate(http_server_request_duration_seconds_count{
-                job="locklab", http_route!~"/metrics|/livez|/readyz"
+                job="locklab", http_route!~"/metrics|/healthz?|/livez|/readyz"
               }[1m])
             )
         - record: job:http_server_errors_per_requests:ratio_rate1m
           expr: |
             sum without (instance, http_request_method, http_route, http_response_status_code) (
               rate(http_server_request_duration_seconds_count{
-                job="locklab", http_route!~"/metrics|/livez|/readyz", http_response_status_code=~"5.."
+                job="locklab", http_route!~"/metrics|/healthz?|/livez|/readyz", http_response_status_code=~"5.."
               }[1m])
             )
             / (job:http_server_request_duration_seconds_count:rate1m > 0)

@@ -126,6 +126,15 @@ async fn a_read_without_a_product_is_about_the_default_one() {
 }
 
 #[tokio::test]
+async fn liveness_probes_answer_under_any_host_name() {
+    let server = Server::start(&[]);
+    for path in ["/livez", "/health", "/healthz"] {
+        let probe = server.request(Method::GET, path).header("host", "locklab.example");
+        assert_eq!(server.exchange(probe).await.with_status(200).json["status"], "alive", "{path}");
+    }
+}
+
+#[tokio::test]
 async fn unknown_routes_methods_and_products() {
     let server = Server::start(&[]);
     let reply = server.get("/purchases").await.with_status(404);

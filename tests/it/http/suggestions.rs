@@ -34,7 +34,7 @@ async fn typos_and_guesses_get_a_suggestion_before_the_list() {
         ("/purchase/", "/purchase"),
         ("/v1/purchase", "/purchase"),
         ("/buy", "/purchase"),
-        ("/healthz", "/livez"),
+        ("/ping", "/livez"),
         ("/stok/default", "/stock/default"),
         ("/audit/default/", "/audit/default"),
     ];

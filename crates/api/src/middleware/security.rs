@@ -18,7 +18,7 @@ pub const MUTATING_ROUTES: [&str; 2] = ["/purchase", "/reset"];
 
 /// Read-only routes without secrets, which accept any `Host`: Prometheus, load balancers and probes
 /// use whatever name reaches the server.
-const ANY_HOST_ROUTES: [&str; 3] = ["/livez", "/metrics", "/readyz"];
+const ANY_HOST_ROUTES: [&str; 5] = ["/health", "/healthz", "/livez", "/metrics", "/readyz"];
 
 /// The header in which browsers mark a request as same-site or cross-site. Scripts cannot set it.
 const SEC_FETCH_SITE: HeaderName = HeaderName::from_static("sec-fetch-site");

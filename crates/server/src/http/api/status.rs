@@ -130,6 +130,28 @@ pub async fn livez() -> Json<HealthReply> {
     Json(HealthReply { status: "alive", backends: Vec::new() })
 }
 
+/// An alias of `/livez`.
+#[utoipa::path(
+    get,
+    path = "/health",
+    tag = "about",
+    responses((status = 200, description = "The process is alive", body = HealthReply))
+)]
+pub async fn health() -> Json<HealthReply> {
+    livez().await
+}
+
+/// An alias of `/livez`.
+#[utoipa::path(
+    get,
+    path = "/healthz",
+    tag = "about",
+    responses((status = 200, description = "The process is alive", body = HealthReply))
+)]
+pub async fn healthz() -> Json<HealthReply> {
+    livez().await
+}
+
 /// Readiness probe, based on the backends' last health check.
 #[utoipa::path(get, path = "/readyz", tag = "about", responses(HealthReply))]
 pub async fn readyz(State(app): State<Arc<App>>) -> Result<Json<HealthReply>, Problem> {
