@@ -60,32 +60,40 @@ fn dashboards_without_docker_point_to_the_live_page() {
     assert!(text(&output.stderr).ends_with("http://127.0.0.1:8090/live\n"), "{output:?}");
 }
 
-/// The error of `scripts/dashboards` with a Docker that has this security option, and cannot pull.
-fn dashboards_error(security_option: &str) -> String {
+/// Runs `scripts/dashboards` with a Docker that has this security option, and runs the shell
+/// commands `up` to start containers. Prometheus reports this health of its target.
+fn dashboards(security_option: &str, up: &str, health: &str) -> std::process::Output {
     let folder = tempfile::tempdir().unwrap();
-    let docker = format!(
-        "#!/bin/sh\ncase $* in\n*SecurityOptions*) echo '[name={security_option}]' ;;\n\
-         *' up '*) echo 'pull access denied' >&2; exit 1 ;;\nesac\n"
-    );
     // In a copy, because the script writes the configuration of a Prometheus that may be running.
-    let script = "cp --parents scripts/dashboards prometheus.yml \"$0\" && cd \"$0\" && \
-        printf %s \"$1\" >docker && chmod +x docker && PATH=$0:$PATH scripts/dashboards";
-    let mut shell = binary::command_of("sh", &["-c", script]);
-    let output = shell.arg(folder.path()).arg(docker).current_dir(root()).output().unwrap();
-    assert!(!output.status.success(), "{output:?}");
-    text(&output.stderr)
+    let script = format!(
+        r#"docker() {{ case $* in *SecurityOptions*) echo '[name={security_option}]' ;; *' up '*) {up} ;; esac; }}
+        curl() {{ echo '"health":"{health}"'; }}
+        sleep() {{ SECONDS=$((SECONDS + 30)); }}
+        export -f docker curl sleep
+        cp --parents scripts/dashboards prometheus.yml "$0" && bash "$0/scripts/dashboards""#
+    );
+    let mut shell = binary::command_of("bash", &["-c", &script]);
+    shell.arg(folder.path()).current_dir(root()).output().unwrap()
 }
 
 #[test]
 fn dashboards_show_the_error_of_docker() {
-    let error = dashboards_error("seccomp");
+    let output = dashboards("seccomp", "echo 'pull access denied' >&2; return 1", "up");
+    assert!(!output.status.success(), "{output:?}");
+    let error = text(&output.stderr);
     assert!(error.starts_with("pull access denied") && !error.contains("port"), "{error}");
 }
 
 #[test]
-fn dashboards_reject_a_rootless_daemon_before_they_start() {
-    let error = dashboards_error("rootless");
-    assert!(error.starts_with("Docker is rootless") && error.contains("compose up"), "{error}");
+fn dashboards_explain_rootless_docker_only_if_the_scrape_fails() {
+    let scraped = dashboards("rootless", "true", "up");
+    assert!(scraped.status.success() && scraped.stderr.is_empty(), "{scraped:?}");
+    for (option, cause) in [("rootless", "Docker is rootless"), ("seccomp", "a remote Docker")] {
+        let output = dashboards(option, "true", "down");
+        assert!(!output.status.success(), "{output:?}");
+        let error = text(&output.stderr);
+        assert!(error.contains(cause) && error.contains("compose up"), "{error}");
+    }
 }
 
 /// Where protoc is installed, a build would not notice that an update has outdated the saved set.
