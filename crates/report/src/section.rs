@@ -42,6 +42,19 @@ pub struct Check {
     pub met: CheckResult,
 }
 
+impl Check {
+    /// The claim as people read it. A failed one is worded as an expectation, because it is false.
+    pub(crate) fn statement(&self) -> String {
+        if self.met != CheckResult::No {
+            return self.claim.clone();
+        }
+        // Labels such as "run 2: " and "control: " stay in front.
+        let is_label = |part: &&str| part.ends_with(": ") && part.split_whitespace().count() <= 2;
+        let labels: String = self.claim.split_inclusive(": ").take_while(is_label).collect();
+        format!("{labels}expected that {}", &self.claim[labels.len()..])
+    }
+}
+
 /// Whether a check has passed.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "snake_case")]

@@ -121,11 +121,11 @@ fn write_checks(f: &mut fmt::Formatter<'_>, part: &Part, subject: Subject) -> fm
         wrap(f, lock.chars().count(), did.words())?;
         write!(f, "{style:#}")?;
     }
-    for Check { claim, seen, met } in &part.checks {
+    for check @ Check { seen, met, .. } in &part.checks {
         let mark = subject.label(*met);
         let style = style(*met, subject);
         write!(f, "  {style}{mark}{style:#}: ")?;
-        wrap(f, mark.len() + 4, claim)?;
+        wrap(f, mark.len() + 4, &check.statement())?;
         write!(f, "    ")?;
         wrap(f, 4, seen)?;
     }
@@ -230,6 +230,24 @@ mod tests {
                 }
             }
         }
+    }
+
+    #[test]
+    fn a_failed_claim_is_worded_as_an_expectation() {
+        let mut part = Part::new("a race");
+        part.check("nothing is oversold", "2 were", false);
+        part.check("run 2: control: the lock is held: by A", "it was free", false);
+        part.check("every purchase completes", "all did", true);
+        let report = Report { parts: vec![part], ..Report::new("test") };
+        let text = plain(Text { report: &report, quiet: true });
+        for line in [
+            "FAIL: expected that nothing is oversold\n",
+            "FAIL: run 2: control: expected that the lock is held: by A\n",
+            "as expected: every purchase completes\n",
+        ] {
+            assert!(text.contains(line), "{text}");
+        }
+        assert!(crate::html::page(&report).contains("Expected that nothing is oversold"));
     }
 
     #[test]

@@ -279,7 +279,9 @@ impl ReportCard<'_> {
                 continue;
             }
             let (claim, observed) = match trial.is_limit() {
-                true => (format!("holds when {}", trial.summary()), format!("{verdict}: {detail}")),
+                true => {
+                    (format!("it holds when {}", trial.summary()), format!("{verdict}: {detail}"))
+                }
                 false => (self.summary(trial).to_owned(), detail.clone()),
             };
             let claim = format!("{trial}: {claim}");

@@ -35,7 +35,9 @@ pub(super) fn checks_about(checks: &[Check], subject: Subject) -> Markup {
     }
 }
 
-fn describe(Check { claim, seen, .. }: &Check, subject: Subject) -> Markup {
+fn describe(check: &Check, subject: Subject) -> Markup {
+    let claim = &check.statement();
+    let seen = &check.seen;
     let is_name = |it: &str| it.chars().all(|c| c.is_ascii_lowercase() || c == '-');
     let named = claim.split_once(": ").filter(|it| subject == Subject::UserCode && is_name(it.0));
     let label = if seen.contains(" Likely fix: ") { "Likely fix:" } else { "Fix:" };
