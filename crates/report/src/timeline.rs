@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use super::{
     summary::short,
-    word_wrap::{WIDTH, line_width, wrap},
+    word_wrap::{WIDTH, line_width, wrap_list},
 };
 
 /// The letter for a sale.
@@ -191,7 +191,7 @@ impl Display for Timeline {
             shades.chain(letters).map(|(letter, text)| format!("{letter} {text}")).collect();
         let indent = names + 4;
         write!(f, "{:indent$}", "")?;
-        wrap(f, indent, &legend.join("; "))
+        wrap_list(f, indent, &legend)
     }
 }
 
@@ -217,6 +217,23 @@ mod tests {
         assert_eq!(lane.chars().count(), WIDTH, "{text}");
         assert!(count('█') > count('░') && count('░') > 10 && count('K') == 1, "{text}");
         assert!(text.lines().all(|line| line.chars().count() <= WIDTH), "{text}");
+    }
+
+    #[test]
+    fn a_legend_breaks_only_between_its_entries() {
+        let legend = vec![
+            (Shade::Overlap, "concurrent purchases"),
+            (Shade::Granted, "holds the lock"),
+            (Shade::Believed, "lock expired, still running"),
+        ];
+        let timeline = Timeline { until_ns: 9, legend, ..Timeline::default() };
+        for width in 40..=WIDTH {
+            let text = format!("{timeline:width$}");
+            assert!(text.lines().all(|line| line.chars().count() <= width), "{text}");
+            for (shade, meaning) in &timeline.legend {
+                assert!(text.contains(&format!("{} {meaning}", shade.letter())), "{text}");
+            }
+        }
     }
 
     #[test]

@@ -29,6 +29,23 @@ pub fn wrap(f: &mut fmt::Formatter<'_>, indent: usize, text: &str) -> fmt::Resul
     writeln!(f, "{lines}")
 }
 
+/// Like [`wrap`], for a list with semicolons. Only an item that is longer than a line is broken.
+pub fn wrap_list(f: &mut fmt::Formatter<'_>, indent: usize, items: &[String]) -> fmt::Result {
+    let width = line_width(f).saturating_sub(indent);
+    let mut line = String::new();
+    for (index, item) in items.iter().enumerate() {
+        let item = if index + 1 < items.len() { format!("{item};") } else { item.clone() };
+        if !line.is_empty() && line.chars().count() + item.chars().count() > width {
+            wrap(f, indent, &line)?;
+            write!(f, "{:indent$}", "")?;
+            line.clear();
+        }
+        line += &item;
+        line.push(' ');
+    }
+    wrap(f, indent, &line)
+}
+
 /// Breaks lines at spaces, and inside a word only if it is longer than a line.
 pub fn options(width: usize) -> Options<'static> {
     Options::new(width)
