@@ -1,5 +1,6 @@
 //! `/live`: a dashboard with charts and tables of the last five minutes.
 
+mod charts;
 mod event_list;
 mod time_axis;
 
@@ -10,9 +11,7 @@ use axum::{
     http::{HeaderMap, StatusCode},
 };
 use maud::{Markup, html};
-use strum::VariantArray;
 
-use self::time_axis::{Step, TimeAxis};
 use crate::http::{
     multi_process::Fleet,
     state::App,
@@ -31,19 +30,11 @@ use locklab_api::{
     response::problem::Problem,
     scrape::{Buckets, Counts},
 };
-use locklab_report::{
-    picture::{Curve, TimeSeries},
-    summary::short,
-    svg,
-};
+use locklab_report::summary::short;
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// How many of the latest samples give the current throughput.
 const RATE_SAMPLES: usize = 3;
-/// The width of a chart in pixels. It fits a phone, or a third of a wide screen.
-const CHART_WIDTH: i32 = 356;
-/// Marks an event in the charts.
-const MARK: char = '▼';
 
 /// Shows the metrics of the last five minutes.
 #[utoipa::path(
@@ -114,36 +105,23 @@ pub async fn clear_live(
     Ok(StatusCode::NO_CONTENT)
 }
 
-/// The element id, title and description of each chart.
-const CHARTS: [(&str, &str, &str); 5] = [
-    ("live-oversold", "Units oversold", "Running total, including expected oversells"),
-    ("live-purchases", "Throughput by outcome", "Purchase requests per second"),
-    ("live-contention", "Contention", "Share of attempts that found the lock taken"),
-    ("live-wait", "Lock wait", "Estimated p99"),
-    (
-        "live-age",
-        "TTL used at release",
-        "Estimated p99 of lock age, as a share of the TTL. The dashed line marks the full TTL",
-    ),
-];
-
 /// The changing parts of the page, between their static headings.
 fn render_page(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) -> Markup {
     html! {
         (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
         div.charts {
-            @for ((id, title, about), chart) in CHARTS.iter().zip(charts(series_store)) {
+            @for (chart, drawing) in charts::draw(series_store) {
                 figure.panel {
-                    figcaption { (title) " " small { (about) } }
-                    div #(id) { (chart) }
+                    figcaption { (chart.title) " " small { (chart.description) } }
+                    div #(chart.id) { (drawing) }
                 }
             }
             figure.panel.events {
                 figcaption {
                     "Events "
                     small {
-                        (MARK) " marks resets (restocks), faults and outages in the charts"
+                        (charts::MARK) " marks resets (restocks), faults and outages in the charts"
                     }
                 }
                 div tabindex="0" role="group" aria-label="Events" { (event_list::render(series_store)) }
@@ -160,8 +138,8 @@ pub fn parts(series_store: &TimeSeriesStore, fleet: &Fleet, problems: &[Alert]) 
     html! {
         (alerts::summary(problems, total(series_store).oversold as u64))
         (now(series_store))
-        @for ((id, ..), chart) in CHARTS.iter().zip(charts(series_store)) {
-            div #(id) { (chart) }
+        @for (chart, drawing) in charts::draw(series_store) {
+            div #(chart.id) { (drawing) }
         }
         (event_list::render(series_store))
         (strategies(series_store))
@@ -217,62 +195,6 @@ fn now(series_store: &TimeSeriesStore) -> Markup {
             }
         }
     }
-}
-
-/// The value of a point at which nothing was measured. The line has a gap there.
-const NO_DATA: f64 = f64::NAN;
-
-fn charts(series_store: &TimeSeriesStore) -> [Markup; 5] {
-    let axis = TimeAxis::of(series_store);
-    let steps = axis.steps();
-    let outcome = |outcome: &Outcome| {
-        let count = |step: &Step| {
-            step.strategies.values().flatten().map(|it| it.purchases[*outcome]).sum::<f64>()
-        };
-        let points: Vec<(f64, f64)> =
-            steps.iter().map(|step| (step.at, count(step) / step.took.max(1e-3))).collect();
-        let has_data = points.iter().any(|(_, rate)| *rate > 0.0);
-        let name = <&str>::from(*outcome).to_owned();
-        has_data.then_some((*outcome as usize, Curve { name, points }))
-    };
-    let strategy = |value: fn(&Counts) -> f64| {
-        let line = |id: StrategyId| {
-            let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, value);
-            let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, of(step))).collect();
-            let has_data = points.iter().any(|(_, value)| value.is_finite());
-            has_data.then(|| (id as usize, Curve { name: id.row().name.to_owned(), points }))
-        };
-        StrategyId::all().filter_map(line).collect()
-    };
-    let of = |index: usize, y, lines, limit| {
-        let title = CHARTS[index].1.to_owned();
-        let marks = series_store.happened.iter().filter_map(|event| axis.position(event.at));
-        let marks = marks.map(|at| (at, MARK)).collect();
-        let series = TimeSeries { title, y, seconds: axis.length(), lines, limit, marks };
-        svg::course_with_cuts(&series, &axis.labels(), &axis.cuts(), CHART_WIDTH)
-    };
-    let age = strategy(|it| it.age.quantile(0.99).map_or(NO_DATA, |it| it * 1e2));
-    [
-        of(0, "", oversold(&steps), None),
-        of(1, "", Outcome::VARIANTS.iter().filter_map(outcome).collect(), None),
-        of(2, "%", strategy(|it| 100.0 * it.contended / it.attempts), None),
-        of(3, "ms", strategy(|it| it.wait.quantile(0.99).map_or(NO_DATA, |it| it * 1e3)), None),
-        of(4, "%", age, Some(100.0)),
-    ]
-}
-
-/// The running total of oversold units, by strategy.
-fn oversold(steps: &[Step]) -> Vec<(usize, Curve)> {
-    let line = |id: StrategyId| {
-        steps.iter().find(|step| step.strategies[id].is_some())?;
-        let mut all = 0.0;
-        let points = steps.iter().map(|step| {
-            all += step.strategies[id].as_ref().map_or(0.0, |it| it.oversold);
-            (step.at, all)
-        });
-        Some((id as usize, Curve { name: id.row().name.to_owned(), points: points.collect() }))
-    };
-    StrategyId::all().filter_map(line).collect()
 }
 
 fn millis(seconds: f64) -> String {

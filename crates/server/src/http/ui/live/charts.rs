@@ -1,0 +1,182 @@
+//! The charts of the live page.
+
+use maud::Markup;
+use strum::VariantArray;
+
+use super::time_axis::{Step, TimeAxis};
+use crate::http::ui::live_data::time_series::TimeSeriesStore;
+use locklab_api::scrape::Counts;
+use locklab_report::{
+    picture::{Curve, TimeSeries},
+    svg,
+};
+use locklab_shop::{outcome::Outcome, strategy::StrategyId};
+
+/// The width of a chart in pixels. It fits a phone, or a third of a wide screen.
+const CHART_WIDTH: i32 = 356;
+/// Marks an event in the charts.
+pub const MARK: char = '▼';
+/// The value of a point at which nothing was measured. The line has a gap there.
+const NO_DATA: f64 = f64::NAN;
+
+pub struct Chart {
+    pub id: &'static str,
+    pub title: &'static str,
+    pub description: &'static str,
+    unit: &'static str,
+    lines: fn(&[Step]) -> Lines,
+    /// The value of a dashed line.
+    limit: Option<f64>,
+}
+
+/// The lines of a chart, each with the index of its style.
+type Lines = Vec<(usize, Curve)>;
+
+const CHARTS: [Chart; 7] = [
+    Chart {
+        id: "live-contention",
+        title: "Contention",
+        description: "Share of attempts that found the lock taken",
+        unit: "%",
+        lines: |steps| by_strategy(steps, |it, _| 100.0 * it.contended / it.attempts),
+        limit: None,
+    },
+    Chart {
+        id: "live-retries",
+        title: "Retries",
+        description: "Retries per second",
+        unit: "",
+        lines: |steps| by_strategy(steps, |it, step| per_second(it.retries, step)),
+        limit: None,
+    },
+    Chart {
+        id: "live-violations",
+        title: "TTL violations",
+        description: "Running total of locks that expired mid-purchase",
+        unit: "",
+        lines: |steps| running_totals(steps, |it| it.violations),
+        limit: None,
+    },
+    Chart {
+        id: "live-oversold",
+        title: "Units oversold",
+        description: "Running total, including expected oversells",
+        unit: "",
+        lines: |steps| running_totals(steps, |it| it.oversold),
+        limit: None,
+    },
+    Chart {
+        id: "live-purchases",
+        title: "Throughput by outcome",
+        description: "Purchase requests per second",
+        unit: "",
+        lines: by_outcome,
+        limit: None,
+    },
+    Chart {
+        id: "live-wait",
+        title: "Lock wait",
+        description: "Estimated p99",
+        unit: "ms",
+        lines: |steps| by_strategy(steps, |it, _| 1e3 * it.wait.quantile(0.99).unwrap_or(NO_DATA)),
+        limit: None,
+    },
+    Chart {
+        id: "live-age",
+        title: "TTL used at release",
+        description: "Estimated p99 of lock age, as a share of the TTL. The dashed line marks the \
+            full TTL",
+        unit: "%",
+        lines: |steps| by_strategy(steps, |it, _| 1e2 * it.age.quantile(0.99).unwrap_or(NO_DATA)),
+        limit: Some(100.0),
+    },
+];
+
+/// Each chart with its drawing.
+pub fn draw(store: &TimeSeriesStore) -> impl IntoIterator<Item = (Chart, Markup)> {
+    let axis = TimeAxis::of(store);
+    let steps = axis.steps();
+    CHARTS.map(|chart| {
+        let marks = store.happened.iter().filter_map(|event| axis.position(event.at));
+        let series = TimeSeries {
+            title: chart.title.to_owned(),
+            y: chart.unit,
+            seconds: axis.length(),
+            lines: (chart.lines)(&steps),
+            limit: chart.limit,
+            marks: marks.map(|at| (at, MARK)).collect(),
+        };
+        (chart, svg::course_with_cuts(&series, &axis.labels(), &axis.cuts(), CHART_WIDTH))
+    })
+}
+
+fn per_second(count: f64, step: &Step) -> f64 {
+    count / step.took.max(1e-3)
+}
+
+fn by_outcome(steps: &[Step]) -> Lines {
+    let line = |outcome: &Outcome| {
+        let count = |step: &Step| {
+            step.strategies.values().flatten().map(|it| it.purchases[*outcome]).sum::<f64>()
+        };
+        let points: Vec<(f64, f64)> =
+            steps.iter().map(|step| (step.at, per_second(count(step), step))).collect();
+        let has_data = points.iter().any(|(_, rate)| *rate > 0.0);
+        let name = <&str>::from(*outcome).to_owned();
+        has_data.then_some((*outcome as usize, Curve { name, points }))
+    };
+    Outcome::VARIANTS.iter().filter_map(line).collect()
+}
+
+fn by_strategy(steps: &[Step], value: fn(&Counts, &Step) -> f64) -> Lines {
+    let line = |id: StrategyId| {
+        let of = |step: &Step| step.strategies[id].as_ref().map_or(NO_DATA, |it| value(it, step));
+        let points: Vec<(f64, f64)> = steps.iter().map(|step| (step.at, of(step))).collect();
+        let has_data = points.iter().any(|(_, value)| value.is_finite());
+        has_data.then(|| (id as usize, Curve { name: id.row().name.to_owned(), points }))
+    };
+    StrategyId::all().filter_map(line).collect()
+}
+
+fn running_totals(steps: &[Step], count: fn(&Counts) -> f64) -> Lines {
+    let line = |id: StrategyId| {
+        steps.iter().find(|step| step.strategies[id].is_some())?;
+        let mut total = 0.0;
+        let points = steps.iter().map(|step| {
+            total += step.strategies[id].as_ref().map_or(0.0, count);
+            (step.at, total)
+        });
+        Some((id as usize, Curve { name: id.row().name.to_owned(), points: points.collect() }))
+    };
+    StrategyId::all().filter_map(line).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeMap;
+
+    use tokio::time::{Duration, Instant};
+
+    use super::*;
+    use locklab_api::scrape::Scrape;
+
+    #[test]
+    fn retries_are_a_rate_and_ttl_violations_a_total() {
+        let mut store = TimeSeriesStore::default();
+        let start = Instant::now();
+        for second in 0..=4_u32 {
+            let mut reading = Scrape::default();
+            reading.strategies[StrategyId::Safe].retries = f64::from(30 * second);
+            reading.strategies[StrategyId::Fenced].violations = f64::from(2 * second);
+            store.add(start + Duration::from_secs(second.into()), reading, BTreeMap::new());
+        }
+        let peaks = |id: &str| -> Vec<String> {
+            let chart = CHARTS.into_iter().find(|chart| chart.id == id).unwrap();
+            let lines = (chart.lines)(&TimeAxis::of(&store).steps());
+            let peak = |line: &Curve| line.points.iter().map(|it| it.1).fold(0.0, f64::max);
+            lines.iter().map(|(_, line)| format!("{} {}", line.name, peak(line))).collect()
+        };
+        assert_eq!(peaks("live-retries"), ["safe 30", "fenced 0"]);
+        assert_eq!(peaks("live-violations"), ["safe 0", "fenced 8"]);
+    }
+}
