@@ -158,3 +158,19 @@ async fn both_bugs_of_naive_are_fixed_by_safe() {
     ]);
     assert_eq!(lesson.lanes(1), ["first buyer", "second buyer", "third buyer"]);
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn each_retry_policy_shows_its_recorded_retries() {
+    let server = Server::start(&[]);
+    let lesson = Lesson::run(&server, "retries&buyers=4&stock=3&work=150ms&ttl=10s").await;
+    lesson.assert_cards([&["policy: fixed", "thundering herd"], &["policy: jitter", "random"]]);
+    for (card, policy) in lesson.cards.iter().zip(["fixed", "jitter"]) {
+        let labels = format!("lock=\"safe\",retry=\"{policy}\"");
+        let retries =
+            server.metric(&format!("locklab_lock_acquisition_retries_sum{{{labels}}}")).await;
+        assert!(card.contains(&format!(">{retries} retr")), "{retries}: {card}");
+    }
+    server.post("/races?lesson=retries&lock=atomic").await.with_status(400);
+}

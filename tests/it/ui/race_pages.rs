@@ -175,6 +175,7 @@ async fn exhaustive_every_lesson_fits_one_screen() {
         ("pause", "could not renew its lock"),
         ("crash", "never released its lock"),
         ("deadlock", "held one lock and waited for a second lock"),
+        ("retries", "thundering herd"),
         ("transaction", "locks nothing, even in a transaction"),
     ])
     .await;

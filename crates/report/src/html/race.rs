@@ -16,6 +16,7 @@ use crate::{
     sentence::{capitalized, sentence},
     timeline::{ITEM, Lane, SOLD, TOO_MUCH, duration},
 };
+use locklab_locks::wait::RetryPolicy;
 use locklab_shop::{outcome::Outcome, strategy::StrategyId};
 
 /// The width of a timeline that has another one beside it, in pixels.
@@ -43,6 +44,8 @@ pub struct StrategyRace<'a> {
     /// The worst of its runs.
     run: Option<&'a Run>,
     timelines: Vec<Timeline>,
+    /// Its retry policy, if the report has a card for each of several.
+    compared_retry: Option<RetryPolicy>,
 }
 
 /// Whether a part is about one strategy: then its title begins with that name and a colon.
@@ -109,7 +112,19 @@ impl<'a> StrategyRace<'a> {
         if timelines.len() > 1 && timelines.len() == details::recorded(part, run).len() {
             timelines = vec![merged(timelines)];
         }
-        Some(Self { scenario: report.scenario, strategy, conditions, part, run, timelines })
+        let is_compared = |run: &&Run| {
+            report.scenario == "oversell" && report.runs.0.iter().any(|it| it.retry != run.retry)
+        };
+        let compared_retry = run.filter(is_compared).and_then(|run| run.retry.parse().ok());
+        Some(Self {
+            scenario: report.scenario,
+            strategy,
+            conditions,
+            part,
+            run,
+            timelines,
+            compared_retry,
+        })
     }
 
     /// `None` if nothing was sold, or the race could not be measured.
@@ -151,6 +166,9 @@ impl<'a> StrategyRace<'a> {
 
     /// What the strategy is, with the condition that tells it apart from its fix.
     fn title(&self) -> String {
+        if let Some(policy) = self.compared_retry {
+            return format!("Retry policy: {}", policy.name());
+        }
         let order = match self.scenario {
             _ if self.is_sorted() => ", same order",
             "deadlock" => ", mixed order",
@@ -220,8 +238,19 @@ impl<'a> StrategyRace<'a> {
             (_, buyers @ 1..) if outcome.is_right() => {
                 ("not-passed", format!("{} gave up", counted(buyers, "buyer", "buyers")))
             }
-            _ => (colour(outcome), capitalized(outcome.words())),
+            _ => {
+                let retries = self.retries().filter(|_| outcome == LockOutcome::SoldExactly);
+                (colour(outcome), retries.unwrap_or_else(|| capitalized(outcome.words())))
+            }
         }
+    }
+
+    /// The retries of all buyers and the total time, if the race compares retry policies.
+    fn retries(&self) -> Option<String> {
+        let run = self.compared_retry.and(self.run)?;
+        let retries = run.entries.iter().map(|entry| u64::from(entry.retries)).sum();
+        let total = duration((run.duration_ms * 1e6) as u64);
+        Some(format!("{} in {total}", counted(retries, "retry", "retries")))
     }
 
     /// The wait time in words, if that is what the race measures, and whether it was long.

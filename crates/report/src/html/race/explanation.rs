@@ -5,7 +5,7 @@ use crate::{
     LockOutcome,
     timeline::{EXPIRY, KILLED, PAUSED, Shade},
 };
-use locklab_locks::step::Step;
+use locklab_locks::{step::Step, wait::RetryPolicy};
 use locklab_shop::strategy::{Family, StrategyId};
 
 /// The scenarios whose only faults are on the timeline. Others also break backends or the network,
@@ -24,7 +24,7 @@ pub fn of(raced: &StrategyRace<'_>, outcome: LockOutcome) -> &'static str {
             "One buyer's lock expired, and the next buyer got a higher fencing token. The late \
              write had the older token, so it was rejected.",
         ),
-        LockOutcome::SoldExactly => Some(success(raced)),
+        LockOutcome::SoldExactly => retry_policy(raced).or_else(|| Some(success(raced))),
         LockOutcome::RefusedLateWrite | LockOutcome::SoldWrongly => None,
     };
     cause.unwrap_or(match outcome {
@@ -82,6 +82,20 @@ fn failure(raced: &StrategyRace<'_>) -> Option<&'static str> {
         }
         _ => return None,
     })
+}
+
+fn retry_policy(raced: &StrategyRace<'_>) -> Option<&'static str> {
+    match raced.compared_retry? {
+        RetryPolicy::Fixed => Some(
+            "Buyers who fail together also retry together, as a thundering herd. One gets the \
+             lock, which then stays idle until the next round.",
+        ),
+        RetryPolicy::Jitter => Some(
+            "Each buyer waits for a random time, up to a limit that doubles. The retries spread \
+             out, so fewer of them collide.",
+        ),
+        _ => None,
+    }
 }
 
 fn success(raced: &StrategyRace<'_>) -> &'static str {

@@ -94,9 +94,11 @@ impl RaceRequest {
     /// The command lines that run this race, without the name of the program. A single strategy is
     /// compared with the lesson's fix, and several strategies with each other.
     pub fn commands(&self) -> Vec<Vec<String>> {
+        // One retry policy alone would have nothing to be compared with.
+        let compares_strategies = self.all("lock").count() > 1 && self.lesson != Lesson::Retries;
         match self.lesson.broken_and_fixed() {
             None => vec![self.command(&[])],
-            Some([broken, _]) if self.all("lock").count() > 1 => vec![self.command(broken)],
+            Some([broken, _]) if compares_strategies => vec![self.command(broken)],
             Some(both) => both.map(|flags| self.command(flags)).into(),
         }
     }

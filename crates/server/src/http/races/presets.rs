@@ -20,6 +20,7 @@ pub enum Lesson {
     Crash,
     TwoServers,
     Deadlock,
+    Retries,
     // Last, because the others need only Redis.
     Transaction,
 }
@@ -116,6 +117,15 @@ impl Lesson {
                 locks: &["safe"],
                 usual: &[("ttl", "1s")],
             },
+            Self::Retries => &LessonInfo {
+                title: "Retries and jitter",
+                summary: "Buyers who wait equally long collide again. Jitter spreads them out.",
+                story: "Buyers who find the lock held try again. In one race they wait for 100 ms, \
+                    and in the other for a random time.",
+                command: &["oversell", "--expect=listed"],
+                locks: &["safe"],
+                usual: &[("buyers", "5"), ("stock", "4"), ("work", "10ms"), ("ttl", "5s")],
+            },
             Self::Transaction => &LessonInfo {
                 title: "A transaction is not a lock",
                 summary: "Each buyer reads and writes inside a transaction, and PostgreSQL still \
@@ -133,6 +143,7 @@ impl Lesson {
     pub fn broken_and_fixed(self) -> Option<[&'static [&'static str]; 2]> {
         match self {
             Self::Deadlock => Some([&[], &["--mitigate"]]),
+            Self::Retries => Some([&["--retry=fixed"], &["--retry=jitter"]]),
             Self::Transaction => Some([&["--skip-row-lock"], &[]]),
             _ => None,
         }
@@ -148,6 +159,7 @@ impl Lesson {
             Self::Deadlock if !row.sells_carts => {
                 Some("a strategy that can sell several products in one purchase")
             }
+            Self::Retries if !row.has_lock() => Some("a lock"),
             Self::Transaction if row.family != Family::LockFree || !row.locks_rows() => {
                 Some("a strategy whose only lock is a row lock")
             }

@@ -121,6 +121,13 @@ fn sketch(lesson: Lesson) -> Markup {
             (0, 60, 60, "sold"),
             (4, 74, 74, "oversold"),
         ],
+        Lesson::Retries => &[
+            (0, 0, 12, "held"),
+            (2, 0, 32, "waiting"),
+            (2, 34, 46, "held"),
+            (4, 0, 66, "waiting"),
+            (4, 68, 80, "held"),
+        ],
         Lesson::Transaction => &[
             (1, 0, 58, "overlap"),
             (3, 8, 74, "overlap"),
