@@ -45,6 +45,7 @@ configMapGenerator:
       - lib/policies.js
       - lib/products.js
       - lib/race-load.js
+      - lib/race-summary.js
       - lib/response-bodies.js
       - lib/run.js
       - lib/sale-rule.js

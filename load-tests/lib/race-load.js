@@ -7,7 +7,9 @@ import { sleep } from 'k6';
 import exec from 'k6/execution';
 
 import { markUnused } from './config.js';
+import { abort } from './errors.js';
 import { flagLoad, flagVus } from './load-flags.js';
+import { countAllVus, countVu } from './metrics.js';
 import { startFor, startIn, waitFor } from './start.js';
 
 export const CLIENTS_MAX = 10000;
@@ -34,13 +36,20 @@ export function raceProblem({ vus, senders }) {
     `a VU must send ${connections} requests at once: raise --batch and --batch-per-host, or omit them`;
 }
 
+/** Like `raceLoad`, but ends the run if its purchases could not race. */
+export function requireRaceLoad(defaultClients) {
+  const load = raceLoad(defaultClients);
+  if (raceProblem(load)) abort(raceProblem(load));
+  return load;
+}
+
 /** The common start. A timed load leaves no time to connect, which would count towards its duration. */
 export function raceStart({ vus, durationS }) {
   return durationS ? startIn(0) : startFor(vus);
 }
 
 /** How many concurrent purchases the current iteration makes. */
-export function purchasesNow({ vus, senders, iterations }) {
+function purchasesNow({ vus, senders, iterations }) {
   if (vus === senders) return 1;
   if (!iterations) return Math.floor(vus / senders) + (exec.vu.idInTest <= vus % senders ? 1 : 0);
   // An iteration stands for one purchase, so the first of each burst makes those of the others.
@@ -49,11 +58,25 @@ export function purchasesNow({ vus, senders, iterations }) {
 }
 
 /** Waits for the start. On a ramp, the first client waits for a second: alone, it would buy all the stock. */
-export function awaitRivals(load, startAt) {
+function awaitRivals(load, startAt) {
   if (!load.isRamp) {
     waitFor(startAt, purchasesNow(load));
     return;
   }
   const peakAt = exec.scenario.startTime + 1000 * load.peakS;
   while (exec.instance.vusActive < 2 && Date.now() < peakAt) sleep(0.005);
+}
+
+/** One iteration: waits for the start, calls `buy` with this VU's number of clients, and counts the VU as done. */
+export function joinRace(load, startAt, buy) {
+  const clients = purchasesNow(load);
+  const isFirst = exec.vu.iterationInScenario === 0;
+  if (clients > 0) {
+    if (isFirst) awaitRivals(load, startAt);
+    buy(clients);
+  }
+  // A ramp may end before it starts its last VU, and must not pass with a single one.
+  const hasRival = !load.isRamp || exec.scenario.iterationInTest > 0;
+  if (!load.isRepeated) countVu();
+  else if (isFirst && hasRival) countAllVus();
 }

@@ -1,0 +1,79 @@
+// The summary of a race: what was raced, and why a run may have proved nothing.
+
+import { PRODUCT } from './config.js';
+import { factsOf, thresholdsOf } from './facts.js';
+import { loadText } from './load-flags.js';
+import { productNotes } from './products.js';
+import { raceProblem } from './race-load.js';
+import { summaryOfOne } from './summary.js';
+import { NO_OVERLAP, turnedAway } from './verdicts.js';
+
+/**
+ * @typedef {object} Race
+ * @property {object} load What `raceLoad` returned.
+ * @property {string} lock
+ * @property {string} retry
+ * @property {number} [stock] Undefined with PRODUCT.
+ */
+
+const RACED = 'count>0';
+
+/**
+ * The thresholds that prove that purchases overlapped. A race without a lock that loses no update was no race.
+ * @param {string} lock
+ * @returns {Record<string, string[]>}
+ */
+export function overlapThresholds(lock) {
+  return lock === 'none' && !PRODUCT ? { lost_updates: [RACED] } : {};
+}
+
+/**
+ * Why crossed thresholds are no failure, if they only show that there was no race.
+ * @param {object} metrics
+ * @param {Race} race
+ * @returns {string | undefined}
+ */
+function inconclusiveReason(metrics, { load }) {
+  const crossed = thresholdsOf(metrics).filter(({ ok }) => !ok);
+  if (load.isRamp && factsOf(metrics).purchases > 0 && crossed.some(({ metric }) => metric === 'vus_done')) {
+    return 'a second client never bought. Raise the --stage target, or hold it for a second stage';
+  }
+  if (crossed.every(({ metric, threshold }) => metric === 'lost_updates' && threshold === RACED)) {
+    return `${NO_OVERLAP}. Raise DELAY`;
+  }
+  return undefined;
+}
+
+/**
+ * @param {object} metrics
+ * @param {Race} race
+ * @returns {string[]}
+ */
+function notesOf(metrics, { load, lock, retry }) {
+  const notes = [];
+  if (load.isRamp) notes.push('The sale opened when the second client arrived.');
+  if (turnedAway(factsOf(metrics)) > 0) {
+    notes.push(retry === 'none' ? 'With RETRY=jitter, buyers retry instead of giving up.'
+      : 'To let buyers retry for longer, raise WAIT.');
+  }
+  return [...notes, ...productNotes(1, lock)];
+}
+
+/**
+ * @param {object} data The argument of `handleSummary`.
+ * @param {Race} race
+ * @returns {Record<string, string>}
+ */
+export function summaryOfRace(data, race) {
+  const { load, lock, retry, stock } = race;
+  const conditions = [loadText(load), PRODUCT ? `product ${PRODUCT}` : `${stock} in stock`];
+  if (retry !== 'none') conditions.push(`retry=${retry}`);
+  return summaryOfOne(data, {
+    experiment: `oversell-test: ${conditions.join(', ')}`,
+    lock,
+    product: data.setup_data?.product,
+    abortCause: raceProblem(load),
+    inconclusive: () => inconclusiveReason(data.metrics, race),
+    notes: notesOf(data.metrics, race),
+  });
+}
