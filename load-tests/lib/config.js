@@ -73,6 +73,16 @@ export function seconds(name, fallback) {
   return parseInt(value, 10) * (value.endsWith('m') ? 60 : 1);
 }
 
+/** The unit in which the server reads a plain number. */
+const DEFAULT_UNITS = { DELAY: 'microseconds', TTL: 'milliseconds' };
+
+/** A warning for each duration that has no unit. */
+export function unitNotes() {
+  return Object.entries(DEFAULT_UNITS)
+    .filter(([name]) => used.has(name) && Number(__ENV[name]) > 0)
+    .map(([name, unit]) => `${name}=${__ENV[name]} has no unit, so it is in ${unit}. Add us, ms or s.`);
+}
+
 /** A duration that is the server's to read: undefined when not given, so that its default holds. */
 export function serverDuration(name, fallback) {
   const value = setting(name, fallback, /^\d+(\.\d+)?(us|ms|s|m)?$/, 'a duration such as 250us, 5ms or 2s');

@@ -1,7 +1,7 @@
 // The end of a run: one report, shown as a table for people, and on request as files: SUMMARY_JSON
 // and SUMMARY_JUNIT for programs, SUMMARY_HTML for people who were not there.
 
-import { LINK_URL, SHOWN_URL, ignoredNotes, text } from './config.js';
+import { LINK_URL, SHOWN_URL, ignoredNotes, text, unitNotes } from './config.js';
 import { ENOUGH, factsOf, lockWaitShare, statistic, thresholdsOf } from './facts.js';
 import { htmlOf } from './html.js';
 import { junitOf } from './junit.js';
@@ -54,7 +54,8 @@ export function summary(data, {
     headlines: [verdict, ...(best ? [best.text] : [])],
     table: measured ? whole : null,
     notes: [
-      ...notes, ...droppedNotes(data.metrics), ...missingStats(data.options), ...ignoredNotes(), ...ignoredFlagNotes(),
+      ...notes, ...droppedNotes(data.metrics), ...missingStats(data.options),
+      ...unitNotes(), ...ignoredNotes(), ...ignoredFlagNotes(),
     ],
   };
   const outputs = { stdout: `\n${textOf(shown)}` };

@@ -69,6 +69,21 @@ async fn ignored_variables_are_reported() {
     }
 }
 
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_duration_without_a_unit_gets_a_warning() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    k6(&stub.url, "oversell-test.js", &["VUS=2", "DELAY=100", "TTL=200"])
+        .await
+        .assert_exit_code(0)
+        .assert_output("DELAY=100 has no unit, so it is in microseconds")
+        .assert_output("TTL=200 has no unit, so it is in milliseconds");
+    let run = k6(&stub.url, "oversell-test.js", &["VUS=2", "DELAY=0", "TTL=2s"]).await;
+    assert!(!run.assert_exit_code(0).text.contains("no unit"));
+}
+
 /// A variable that is missing from the list would be ignored silently by the other scripts.
 #[test]
 fn every_variable_of_a_script_is_listed() {
