@@ -114,11 +114,11 @@ export function handleSummary(data) {
     winner: (rows) => winnerOf(rows, 'retry', (row) => row.success_ratio),
     columns: [
       column.purchases, column.sold, column.soldOut, column.busy, column.other,
-      ['success', (row) => row.success_ratio], column.retries, ...column.waits,
+      ['success', (row) => row.success_ratio], column.contention, column.retries, ...column.waits,
       ['fairness', ({ retry, fairness }) => (retry === 'none' ? '-' : fairness)], column.audit,
     ],
     notes: [
-      'Retries are per purchase. Fairness is Jain\'s index over all wait times:',
+      'Fairness is Jain\'s index over all wait times:',
       `${ideal.toFixed(2)} if each burst is served back to back.`,
     ],
   });

@@ -87,7 +87,7 @@ export function handleSummary(data) {
     values: PHASES,
     columns: [
       column.purchases, column.sold, column.busy, ['shed', (row) => row.outcomes.shed],
-      column.other, ...column.latencies,
+      column.other, column.contention, column.retries, ...column.latencies,
     ],
     notes: SHOP.notes,
     lock: LOCK,

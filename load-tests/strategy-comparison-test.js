@@ -126,7 +126,8 @@ export function handleSummary(data) {
     winner,
     columns: [
       column.purchases, column.sold, column.soldOut, column.busy, column.other, column.oversold,
-      column.lostUpdates, column.ttlViolations, column.retries, ...column.latencies, column.audit,
+      column.lostUpdates, column.ttlViolations, column.contention, column.retries, ...column.latencies,
+      column.audit,
     ],
     notes: [
       ...strategies.map(({ name, expected, available, reason }) => (

@@ -103,7 +103,8 @@ export function handleSummary(data) {
     columns: [
       column.purchases, column.sold, column.soldOut, ['fenced', (row) => row.outcomes.fenced],
       ['lease lost', (row) => row.outcomes.lost],
-      column.busy, column.ttlViolations, column.oversold, column.lostUpdates, column.audit,
+      column.busy, column.contention, column.retries, column.ttlViolations, column.oversold,
+      column.lostUpdates, column.audit,
     ],
   });
 }

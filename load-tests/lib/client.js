@@ -203,8 +203,8 @@ function send(order, product, how) {
 
 function problemOf(response) {
   try {
-    const { type, outcome } = response.json();
-    return { kind: String(type).split(':').pop(), outcome };
+    const { type, outcome, retries } = response.json();
+    return { kind: String(type).split(':').pop(), outcome, retries };
   } catch (_) { // no answer, or one that is not the server's own but of a proxy before it
     return {};
   }
@@ -225,9 +225,9 @@ function decided(response) {
 
 function refusal(response) {
   if (response.error === 'context canceled') return { outcome: null };
-  const { kind, outcome } = problemOf(response);
+  const { kind, outcome, retries } = problemOf(response);
   if (NOT_TAKEN_IN.includes(kind)) return { outcome: 'shed' };
-  return { outcome: outcome === 'unavailable' ? 'unavailable' : 'error' };
+  return { outcome: outcome === 'unavailable' ? 'unavailable' : 'error', retries };
 }
 
 /** What is left of products, and what was sold of them so far; it ends the run if one is not on sale. */

@@ -1,6 +1,6 @@
 // The columns from which the scripts that compare make up their tables: a title, and what is in it.
 
-import { ms } from './text.js';
+import { ms, percent } from './text.js';
 
 const ledger = (fact) => ({ ledger: read }) => (read ? read[fact] : null);
 const latency = (which) => ({ latency_ms: it }) => (it ? ms(it[which]) : null);
@@ -17,7 +17,8 @@ export const other = ['other', ({ purchases: all, outcomes }) => (
 export const oversold = ['oversold', ledger('oversold')];
 export const lostUpdates = ['lost updates', ledger('lost_updates')];
 export const ttlViolations = ['TTL violations', (row) => row.ttl_violations];
-export const retries = ['retries', (row) => row.retries_per_purchase];
+export const contention = ['contention', (row) => percent(row.contention)];
+export const retries = ['retries', (row) => row.retries];
 export const latencies = [
   ['p50 ms', latency('p50')], ['p95 ms', latency('p95')], ['p99 ms', latency('p99')],
 ];

@@ -15,6 +15,12 @@ export function statistic(metrics, name, tags, which) {
   return metric.values[which] ?? null;
 }
 
+/** The value of a Rate; null without samples, where k6 says 0. */
+function shareOf(metrics, name, tags) {
+  const samples = statistic(metrics, name, tags, 'passes') + statistic(metrics, name, tags, 'fails');
+  return samples > 0 ? statistic(metrics, name, tags, 'rate') : null;
+}
+
 /** The facts of all samples with these tags: those that `reportOnly(tags)` makes k6 report. */
 export function factsOf(metrics, tags = {}) {
   const count = (name, more) => statistic(metrics, name, { ...tags, ...more }, 'count');
@@ -30,6 +36,8 @@ export function factsOf(metrics, tags = {}) {
     purchases,
     decided,
     outcomes,
+    contention: shareOf(metrics, 'lock_contention', tags),
+    retries: purchases > 0 ? count('purchase_retries') : null,
     retries_per_purchase: decided > 0 ? count('purchase_retries') / decided : null,
     wait_ms: decided > 0 ? trend('lock_wait', {
       avg: 'avg', p50: 'med', p95: 'p(95)', p99: 'p(99)', max: 'max',
@@ -61,7 +69,7 @@ export function thresholdsOf(metrics) {
   Object.keys(metrics).sort().forEach((metric) => {
     Object.entries(metrics[metric].thresholds || {}).forEach(([threshold, { ok }]) => {
       const [which] = threshold.split(/[<>=!]/); // `p(95)<500` is about values['p(95)']
-      if (ok && /^(count|max)>=0$/.test(threshold)) return; // only there to be reported
+      if (ok && /^(count|max|rate)>=0$/.test(threshold)) return; // only there to be reported
       const value = wasCounted(metrics, metric) ? statistic(metrics, metric, {}, which) : null;
       verdicts.push({ metric, threshold, ok, value });
     });

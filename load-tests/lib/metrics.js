@@ -5,6 +5,7 @@ import { check } from 'k6';
 import exec from 'k6/execution';
 import { Counter, Gauge, Rate, Trend } from 'k6/metrics';
 
+import { metHeldLock } from './contention.js';
 import { NO_EXCEPTIONS } from './errors.js';
 
 /** How the shop decides a purchase. */
@@ -13,6 +14,8 @@ const DECIDED = ['sold', 'sold_out', 'busy', 'fenced', 'lost', 'conflict'];
 export const OUTCOMES = [...DECIDED, 'shed', 'unavailable', 'error'];
 const purchases = new Counter('purchases');
 const retries = new Counter('purchase_retries');
+/** The share of purchases that met a held lock. */
+const contention = new Rate('lock_contention');
 /** From wanting the lock to having it or giving up, as the server measured it. */
 const wait = new Trend('lock_wait', true);
 /** How long the answer took, as k6 measured it. Who is turned away is told so at once: that is no latency. */
@@ -69,8 +72,10 @@ export function countPurchase({ tags }, receipt) {
   if (outcome === null) return;
   const decided = DECIDED.includes(outcome);
   purchases.add(1, { ...tags, outcome });
+  if (receipt.retries !== undefined) retries.add(receipt.retries, tags);
   if (decided) {
-    retries.add(receipt.retries, tags);
+    const isContended = metHeldLock(tags, receipt);
+    if (isContended !== null) contention.add(isContended, tags);
     wait.add(receipt.wait_ms, tags);
     latency.add(receipt.latency_ms, tags);
     ttlViolations.add(receipt.ttl_violated ? 1 : 0, tags);
@@ -145,6 +150,7 @@ export function reportOnly(tags) {
   OUTCOMES.forEach((outcome) => {
     thresholds[series('purchases', { ...tags, outcome })] = ['count>=0'];
   });
+  thresholds[series('lock_contention', tags)] = ['rate>=0'];
   thresholds[series('lock_wait', tags)] = ['max>=0'];
   thresholds[series('purchase_latency', tags)] = ['max>=0'];
   return thresholds;

@@ -8,7 +8,7 @@ import { junitOf } from './junit.js';
 import { flagLoad, flagProblem, ignoredFlagNotes } from './load-flags.js';
 import { productPath } from './paths.js';
 import { TREND_STATS, grafanaLink, runId } from './run.js';
-import { counted, ms, textOf } from './text.js';
+import { cellOf, counted, ms, percent, textOf } from './text.js';
 import { verdictOf } from './verdicts.js';
 
 const SUMMARY_JSON = text('SUMMARY_JSON');
@@ -144,6 +144,8 @@ function lines({ purchases, outcomes, ledger, latency_ms: latency, ...facts }, d
     ['sold_out', sold_out],
     ['busy', busy],
     ['other', purchases - sold - sold_out - busy, named.join(', ')],
+    ['contention', percent(facts.contention), facts.contention === null ? '' : 'of purchases met a held lock'],
+    ['retries', facts.retries, facts.retries > 0 ? `${cellOf(facts.retries_per_purchase)} per purchase` : ''],
     ['TTL violations', facts.ttl_violations],
     [],
     ...ledgerLines(ledger),

@@ -17,6 +17,11 @@ export function cellOf(value) {
   return String(Number(value.toPrecision(3)));
 }
 
+/** A ratio as a percentage. */
+export function percent(ratio) {
+  return ratio === null ? null : `${cellOf(100 * ratio)}%`;
+}
+
 /** Columns as wide as their widest cell: the first to the left, and so are notes that have no header. */
 function aligned({ header, rows }) {
   const lines = [...(header ? [header] : []), ...rows].map((cells) => cells.map(cellOf));

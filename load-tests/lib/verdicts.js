@@ -5,13 +5,11 @@ import exec from 'k6/execution';
 import { factsOf, statistic } from './facts.js';
 import { flagLoad, secondsOf } from './load-flags.js';
 import { isShare } from './run.js';
-import { NOTHING_JUDGED, NOTHING_MEASURED, cellOf, counted, ms } from './text.js';
+import { NOTHING_JUDGED, NOTHING_MEASURED, cellOf, counted, ms, percent } from './text.js';
 
 const REASONS_MAX = 3;
 /** An arrival-rate scenario ends with its last iteration, slightly before its duration. */
 const EARLY_END_S = 2;
-
-const percent = (ratio) => `${cellOf(100 * ratio)}%`;
 
 /** What a crossed threshold means, by metric, most important first. */
 const REASONS = {

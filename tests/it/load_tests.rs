@@ -79,6 +79,27 @@ async fn oversell_reports_buyers_turned_away_unless_they_retry() {
 }
 
 #[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn summaries_give_contention_and_the_retries_of_the_server() {
+    let _cpu = reserve(Share::Core).await;
+    let server = Server::start(&[]);
+    let race = ["VUS=4", "TTL=60s", "RETRY=fixed", "WAIT=3s", "BASE=50ms"];
+    let run = overlapping(&server, 4, "oversell-test.js", &race).await;
+    let retries = server.metric("locklab_purchase_retries_total{lock=\"safe\"}").await;
+    assert!(retries > 0.0);
+    assert_eq!(run.report["retries"].as_f64(), Some(retries));
+    let words = run.text.split_whitespace().collect::<Vec<_>>().join(" ");
+    let lines = format!("contention 75% of purchases met a held lock retries {retries} ");
+    assert!(words.contains(&lines), "{}", run.text);
+
+    for unmeasured in ["RETRY=fifo", "LOCK=optimistic"] {
+        let run = k6(&server.url, "oversell-test.js", &["VUS=4", "TTL=60s", unmeasured]).await;
+        assert_eq!(run.assert_exit_code(0).report.get("contention"), Some(&json!(null)));
+    }
+}
+
+#[tokio::test]
 async fn oversell_fails_without_a_lock() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
