@@ -12,6 +12,7 @@ configMapGenerator:
       - breakpoint-test.js
       - crash-test.js
       - deadlock-test.js
+      - demo.js
       - failover-test.js
       - high-load-test.js
       - oversell-test.js

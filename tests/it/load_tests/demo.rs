@@ -1,10 +1,10 @@
-//! The commands of the README's lab and of `docs/watching.md` give their verdicts.
+//! `demo.js`, and the commands of the README and of `docs/watching.md`, give their verdicts.
 
-use super::purchase_gate::overlapping;
+use super::{purchase_gate::overlapping, stub_servers::Stub};
 use crate::support::{
     binary::{self, text},
     cpu_budget::{Share, reserve},
-    k6::k6,
+    k6::{ABORTED, THRESHOLD_CROSSED, answer, k6},
     locklab_server::Server,
     polling::until,
     repository::{read, readme_block},
@@ -78,5 +78,28 @@ async fn demo_script_runs_as_written() {
         })
         .await;
         server.post("/live/clear").await.with_status(204);
+    }
+}
+
+#[tokio::test]
+async fn the_k6_demo_says_why_it_cannot_start() {
+    let _cpu = reserve(Share::Core).await;
+    let run = k6("http://127.0.0.1:1", "demo.js", &[]).await;
+    run.assert_exit_code(ABORTED).assert_output("No server answers at http://127.0.0.1:1.");
+    let server = Server::start(&["--admin-token=sesame"]);
+    let run = k6(&server.url, "demo.js", &[]).await;
+    run.assert_exit_code(ABORTED).assert_output("Set ADMIN_TOKEN");
+}
+
+/// The stub confirms every purchase, but records no effect.
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn exhaustive_the_k6_demo_fails_without_its_effects() {
+    let _cpu = reserve(Share::Core).await;
+    let stub = Stub::start(&answer()).await;
+    let run = k6(&stub.url, "demo.js", &[]).await.assert_exit_code(THRESHOLD_CROSSED);
+    for phase in ["no lock", "safe", "fixed retries", "jitter", "work beyond the TTL", "fenced"] {
+        assert!(run.text.contains(&format!("✗ {phase}: ")), "{phase}: {}", run.text);
     }
 }

@@ -101,7 +101,7 @@ fn every_variable_of_a_script_is_listed() {
     let is_shared = |path: &str| path.ends_with("/config.js") || path.ends_with("/summary.js");
     let scripts = files("load-tests", "js").into_iter().filter(|(path, _)| !is_shared(path));
     let mut parsed: BTreeSet<String> = scripts.flat_map(|(_, text)| names(&text, "('")).collect();
-    parsed.retain(|name| name != "GET" && name != "PASS");
+    parsed.retain(|name| !["GET", "POST", "PASS"].contains(&name.as_str()));
     assert_eq!(parsed, listed);
     let readme = read("load-tests/README.md");
     for name in listed {

@@ -12,6 +12,7 @@ use crate::support::{
     cpu_budget::{Share, reserve},
     dashboards::{Dashboard, Query, SCRAPE, metric_of, parse, selectors, with_durations},
     experiment_recipes::{Recipe, recipes},
+    k6::k6,
     locklab_server::Server,
     polling::until,
     prometheus_server::{Prometheus, Series},
@@ -40,7 +41,11 @@ struct Lab {
 impl Lab {
     /// With the flags that the document says.
     async fn start(backends: Backends) -> Self {
-        let server = backends.server(&[["--queue-max", "20"], SHORT_REDIS_TIMEOUT].concat());
+        Self::with_flags(backends, &[["--queue-max", "20"], SHORT_REDIS_TIMEOUT].concat()).await
+    }
+
+    async fn with_flags(backends: Backends, flags: &[&str]) -> Self {
+        let server = backends.server(flags);
         let prometheus = Prometheus::start(server.url.trim_start_matches("http://")).await;
         until("it has been scraped", async || {
             let up = prometheus.now("up{job=\"locklab\"} == 1").await.unwrap();
@@ -154,6 +159,31 @@ async fn prometheus_evaluates_every_query() {
     assert_eq!(fault("vector(0)").await.as_deref(), Some("stays at 0"));
     assert_eq!(fault("vector(1)").await.as_deref(), Some("has series without lock"));
     assert!(fault("sum(").await.unwrap().contains("parse error"));
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn the_k6_demo_fills_the_overview() {
+    let _cpu = reserve(Share::All).await;
+    let backends = Backends::redis_only(Redis::start().await);
+    let lab = Lab::with_flags(backends, &["--admin-token=sesame"]).await;
+    let run = k6(&lab.server.url, "demo.js", &["ADMIN_TOKEN=sesame"]).await.assert_exit_code(0);
+    assert_eq!(run.text.matches(". Watch ").count(), 6, "{}", run.text);
+    let queries: Vec<Query> = Dashboard::all().iter().flat_map(Dashboard::queries).collect();
+    for panel in [
+        "Oversold",
+        "Units oversold, running total",
+        "Contention",
+        "Contention by strategy",
+        "TTL violations",
+        "TTL violations, running total",
+        "Retries",
+        "Retries per second, by strategy",
+    ] {
+        let query = queries.iter().find(|it| it.at == format!("overview.json: {panel} (A)"));
+        until(panel, async || lab.fault(query.unwrap()).await.is_none()).await;
+    }
 }
 
 #[tokio::test]

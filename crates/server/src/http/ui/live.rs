@@ -70,7 +70,7 @@ pub async fn live(State(app): State<Arc<App>>) -> Page {
                     a href="/docs/load-tests.md" { "load test" } " from the Locklab repository:"
                 }
                 (ui::copyable(&html! {
-                    "k6 run -e BASE_URL=" (ui::address()) " load-tests/high-load-test.js"
+                    "k6 run -e BASE_URL=" (ui::address()) " load-tests/demo.js"
                 }))
             }
             (page_body)
