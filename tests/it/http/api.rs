@@ -135,6 +135,21 @@ async fn liveness_probes_answer_under_any_host_name() {
 }
 
 #[tokio::test]
+async fn a_failed_purchase_reports_its_retries() {
+    let server = Server::start(&[]);
+    let holder = server.hold("/purchase?ttl=60s", "work").await;
+    let crash = "/purchase?retry=notify&wait=60s&fault=crash@after-acquire";
+    let release = async {
+        let contended = async || server.lock_total("safe", "attempts", "contended").await > 0.0;
+        until("the second purchase meets the lock", contended).await;
+        holder.resume().await
+    };
+    let (failed, _) = tokio::join!(server.post(crash), release);
+    let retries = server.metric("locklab_purchase_retries_total{lock=\"safe\"}").await;
+    assert_eq!(failed.with_status(500).json["retries"].as_f64(), Some(retries));
+}
+
+#[tokio::test]
 async fn unknown_routes_methods_and_products() {
     let server = Server::start(&[]);
     let reply = server.get("/purchases").await.with_status(404);

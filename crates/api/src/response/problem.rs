@@ -88,6 +88,10 @@ pub struct Problem {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     outcome: Option<Outcome>,
+    /// How many times the purchase retried before it failed, if it did.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    retries: Option<u32>,
     /// The request that creates the missing product.
     #[serde(skip)]
     pub fix: Option<String>,
@@ -216,6 +220,7 @@ impl Problem {
             (_, None) => Self::internal("the purchase failed for an unknown reason"),
         };
         problem.outcome = Some(outcome);
+        problem.retries = (receipt.retries > 0).then_some(receipt.retries);
         problem
     }
 }
