@@ -7,7 +7,7 @@ use crate::support::{
     k6::{ABORTED, THRESHOLD_CROSSED, answer, k6},
     locklab_server::Server,
     polling::until,
-    repository::{read, readme_block},
+    repository::read,
 };
 
 /// The script, the variables and the verdict of a line such as `-e LOCK=none FILE  # FAIL`.
@@ -24,14 +24,26 @@ fn k6_command(line: &str) -> (&str, Vec<&str>, &str) {
 async fn the_lab_of_the_readme_runs_as_written() {
     let _cpu = reserve(Share::Core).await;
     let server = Server::start(&[]);
-    let block = readme_block("The lab", "sh").replace("http://127.0.0.1:8080", &server.url);
-    let (purchase, races) = block.split_once('\n').unwrap();
-    let output = binary::output(binary::command_of("sh", &["-c", purchase])).await;
-    let response = text(&output.stdout);
-    assert!(response.contains("\"outcome\":\"sold\""), "{purchase}: {response}");
+    let readme = read("README.md").replace("http://127.0.0.1:8080", &server.url);
+    let starting_with = |start| readme.lines().filter(move |line| line.starts_with(start));
+    let requests = Vec::from_iter(starting_with("curl ")).join("\n");
+    let output = binary::output(binary::command_of("sh", &["-c", &requests])).await;
+    let responses = text(&output.stdout);
+    for excerpt in starting_with("# {").next().unwrap()[2..].split('…') {
+        assert!(responses.contains(excerpt), "{excerpt}: {responses}");
+    }
 
-    assert!(races.contains("# PASS") && races.contains("# FAIL"), "{races}");
-    for line in races.lines() {
+    let request = server.request(reqwest::Method::GET, "/").header("accept", "text/html");
+    let page = server.exchange(request).await.text;
+    let page: String = page.split('<').filter_map(|tag| Some(tag.split_once('>')?.1)).collect();
+    for line in starting_with("curl ").chain(starting_with("k6 run ").take(3)) {
+        assert!(page.contains(line), "the first page lacks {line}: {page}");
+    }
+
+    // `demo.js` runs in the tests of the dashboards.
+    let races = Vec::from_iter(starting_with("k6 run ").filter(|line| !line.contains("demo.js")));
+    assert!(races.len() >= 2, "{races:?}");
+    for line in races {
         let (script, variables, verdict) = k6_command(line.strip_prefix("k6 run ").unwrap());
         let run = match variables[..] {
             // On an overloaded machine, buyers overlap only if they are held.

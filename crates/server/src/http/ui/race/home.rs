@@ -12,11 +12,16 @@ use crate::http::{
         presets::Lesson,
     },
     state::App,
-    ui::{Page, alerts},
+    ui::{self, Page, alerts},
 };
+use locklab_report::html::highlight;
 
-const TITLE: &str = "Find races, and watch locks fail";
+const TITLE: &str = "Watch locks fail, and find races";
 const CHECK_APP_PAGE: &str = include_str!("../../../../docs/check-app.md");
+const K6_COMMANDS: &str = "\
+k6 run load-tests/oversell-test.js               # PASS: 1 of 1 sold, none oversold
+k6 run -e LOCK=none load-tests/oversell-test.js  # FAIL: 49 oversold
+k6 run load-tests/demo.js                        # a minute of contention, retries and TTL violations";
 /// How many recent races are listed.
 const RECENT: usize = 5;
 
@@ -31,8 +36,8 @@ pub async fn page(app: &App) -> Page {
         div.hero {
             h1 { (TITLE) }
             p.lead {
-                "Locklab finds race conditions in your application, and shows how Redis, etcd, \
-                 ZooKeeper and SQL locks fail on real servers."
+                "Locklab shows how Redis, etcd, ZooKeeper and SQL locks fail on real servers, and \
+                 finds race conditions in your application."
             }
             div.ways {
                 (start.button(Lesson::NoLock, "main", "See how locks fail"))
@@ -42,13 +47,37 @@ pub async fn page(app: &App) -> Page {
             }
         }
         (example(&state))
-        (finding())
+        (commands(app))
         (lessons::cards(start, "Lessons", None))
+        (finding())
         (recent(&races[..races.len().min(RECENT)]))
         @if races.len() > RECENT { p { a href="/races" { "All races" } } }
         @for full in alerts::full(&app.backends) { p.seen { (full) "." } }
     };
     Page { is_pending: state.is_none(), has_heading: false, ..Page::new("/", TITLE, main) }
+}
+
+/// The commands of the README's quick start, for this server.
+fn commands(app: &App) -> Markup {
+    let needs_token = app.admin_token.is_some();
+    html! {
+        div.section-head {
+            h2 { "Reset, purchase and load" }
+            a href="/docs/http.md" { "HTTP API" }
+        }
+        p {
+            "Buy the last unit. Then run k6 from the Locklab repository, and "
+            a href="/live" { "watch the live charts" } "."
+            @if needs_token { " First export this server's admin token as " code { "ADMIN_TOKEN" } "." }
+        }
+        (ui::copyable(&html! {
+            "curl '" (ui::address()) "/reset?stock=1'"
+            @if needs_token { " -H \"Authorization: Bearer $ADMIN_TOKEN\"" }
+            "\ncurl '" (ui::address()) "/purchase?lock=safe'\n\n"
+            "export BASE_URL='" (ui::address()) "'\n"
+            (highlight("sh", K6_COMMANDS))
+        }))
+    }
 }
 
 /// The report of `check-app` that the manual shows, and that a test keeps real.
