@@ -15,7 +15,11 @@ const HEAD: &str = "\
 # Metrics
 
 `/metrics` exports the series below. Its `# HELP` lines explain each. Every series starts at 0, so `increase(…) > 0`
-catches even the first event, and requests never create new series. Unconfigured backends export nothing.
+catches even the first event. Unconfigured backends export nothing.
+
+The exception is `http_server_request_duration_seconds`. Its series for errors of read-only routes, for unknown routes
+(`unmatched`) and for the methods `HEAD` and `_OTHER` appear on first use, so `increase` misses that request. Labels come
+from fixed lists, so clients cannot add series without limit.
 
 The `lock` label is the strategy's name, and `backend` is a server or a database connection pool. When several processes
 share a port, each series has a `server` label, and `locklab_server_up` shows whether that process reported in time.
