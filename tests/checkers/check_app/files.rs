@@ -200,6 +200,13 @@ async fn an_incremental_build_finds_its_output_in_the_overlay() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn ctrl_c_shows_no_real_file_to_a_daemon() {
+    scenario("daemon_at_ctrl_c").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn random_edits_survive() {
     script("survival.py 0 10").await;
 }

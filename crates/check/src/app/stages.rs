@@ -71,13 +71,9 @@ pub(super) async fn with_outside_servers(
     if let Some(url) = &project.db_server {
         context.external = Some(ExternalServer::connect(url).await?);
     }
-    let report = reap_after(async {
-        let check = Box::pin(attempt_layouts(&context, stop, listener, &listeners));
-        let report = unless_refused(context.external.as_ref(), check).await;
-        // A second signal may exit while the servers stop. The commands are already killed.
-        if stop.is_cancelled() { context.files.borrow_mut().close(report) } else { report }
-    })
-    .await;
+    let check = Box::pin(attempt_layouts(&context, stop, listener, &listeners));
+    let report = reap_after(unless_refused(context.external.as_ref(), check)).await;
+    // Only now is every daemon of the commands dead, so none can reach the real folders.
     let report = context.files.borrow_mut().close(report);
     if let Some(server) = &context.external
         && let Err(Inconclusive { reason, .. }) = server.drop_all().await
