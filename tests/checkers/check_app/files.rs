@@ -207,6 +207,13 @@ async fn ctrl_c_shows_no_real_file_to_a_daemon() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn a_file_that_is_copied_into_a_folder_and_deleted_is_saved() {
+    scenario("copied_and_deleted_file").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn random_edits_survive() {
     script("survival.py 0 10").await;
 }

@@ -7,7 +7,7 @@ use std::{fs, mem};
 
 use super::{
     Files,
-    inventory::Inventory,
+    inventory::{BASELINE_MAX, Inventory},
     layout::Layout,
     messages,
     outcomes::{Outcomes, Task},
@@ -16,8 +16,6 @@ use super::{
 };
 use crate::engine::inconclusive::{Fallible, inconclusive};
 
-/// Every check with `files` reads this many entries of the project, so the limit is low.
-const BASELINE_MAX: usize = 20_000;
 const MOUNT_ERROR: &str = "a command failed because a folder of `files` is a mount point";
 
 #[derive(Default)]

@@ -12,6 +12,8 @@ use super::scope::Scope;
 
 /// The limit of an inventory that is meant to be complete.
 pub(super) const ENTRIES_MAX: usize = 1_000_000;
+/// Every check with `files` reads this many entries of the project, so the limit is low.
+pub(super) const BASELINE_MAX: usize = 20_000;
 
 /// Changes whenever a file is edited or replaced.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]

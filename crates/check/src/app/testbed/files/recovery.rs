@@ -32,7 +32,7 @@ fn discard_working_copy(abandoned: &Workspace) -> io::Result<()> {
     let copy = abandoned.working_copy();
     let scan = |root: &Path| Tree::new(root, &abandoned.chunk_store()).scan(Retention::HashOnly);
     let original = scan(&abandoned.original())?;
-    MovedFiles::new(abandoned, &original).save(
+    MovedFiles::without_baseline(abandoned, &original).save(
         &copy,
         &scan(&copy)?,
         &mut Rescue::new(abandoned),
