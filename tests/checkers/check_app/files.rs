@@ -214,6 +214,13 @@ async fn a_file_that_is_copied_into_a_folder_and_deleted_is_saved() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn the_write_back_leaves_a_locked_store_alone() {
+    scenario("locked_store").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn random_edits_survive() {
     script("survival.py 0 10").await;
 }

@@ -52,7 +52,7 @@ pub(super) fn created_folder(folder: &Path, moved: &io::Result<PathBuf>) -> Stri
 
 pub(super) fn left_alone(paths: &BTreeSet<PathBuf>) -> String {
     format!(
-        "Your commands' changes to these paths were not applied: {}. Each, or a related file, may be \
+        "Your commands' changes to these paths were not applied: {}. Each, or a file beside it, may be \
          open in another program, or was changed outside the overlay.",
         list(paths.iter().map(|path| path.display().to_string()).collect())
     )

@@ -14,6 +14,7 @@ use std::{
 };
 
 use locklab_proc::may_be_open;
+use rustix::fs::{major, minor};
 
 use super::{
     archive::{self, Archive},
@@ -70,7 +71,7 @@ impl WriteBack<'_> {
     }
 
     fn apply(&mut self, changes: &Changes) -> io::Result<()> {
-        self.skipped = self.files_in_use(&self.staged.keys().chain(&changes.removed).collect());
+        self.skipped = self.busy_paths(changes);
         let mut additions = Vec::new();
         let mut replacements = Vec::new();
         // A file that becomes a folder, or the reverse, must make room first.
@@ -174,6 +175,52 @@ impl WriteBack<'_> {
         !may_be_open(location)
             && Stamp::at(location).map(Stamp::without_ctime)
                 == self.before.get(path).map(Stamp::without_ctime)
+    }
+
+    /// The changes that would disturb another program.
+    ///
+    /// A file lock in the overlay excludes no program outside it, so the commands may have opened a
+    /// store, such as LevelDB, that is in use. A busy file therefore holds back its whole folder.
+    /// The project's root is exempt, or an open log would keep a setup from putting `.env` back.
+    fn busy_paths(&self, changes: &Changes) -> BTreeSet<PathBuf> {
+        // This includes a lock file that was opened for writing, and left as it was.
+        let touched = BTreeSet::from_iter(changes.written.keys().chain(&changes.removed));
+        let is_file =
+            |path: &&PathBuf| changes.removed.contains(*path) || !changes.written[*path].is_dir();
+        let in_use = self.files_in_use(&touched.iter().copied().filter(is_file).collect());
+        let mut busy_folders = self.locked_folders(&touched);
+        busy_folders.extend(in_use.iter().filter_map(|path| path.parent()));
+        busy_folders.remove(Path::new(""));
+
+        let is_changed = |path: &&PathBuf| {
+            self.staged.contains_key(*path)
+                || changes.removed.contains(*path)
+                || self.target(path).is_none_or(|target| !target.exists())
+        };
+        let is_busy = |path: &&PathBuf| {
+            in_use.contains(*path) || path.ancestors().skip(1).any(|it| busy_folders.contains(it))
+        };
+        touched.iter().copied().filter(is_busy).filter(is_changed).cloned().collect()
+    }
+
+    /// The folders of these paths that have an `flock`, on themselves or on one of their files. It
+    /// needs no write access, so the commands' own attempt leaves no trace in the overlay.
+    fn locked_folders<'p>(&self, paths: &BTreeSet<&'p PathBuf>) -> BTreeSet<&'p Path> {
+        let table = fs::read_to_string("/proc/locks").unwrap_or_default();
+        let locks = table.lines().filter(|line| line.contains("FLOCK"));
+        let ids = BTreeSet::from_iter(locks.filter_map(|line| line.rsplit(' ').nth(2)));
+        let is_locked = |path: &Path| {
+            self.scope.project.join(path).metadata().is_ok_and(|it| {
+                let id = format!("{:02x}:{:02x}:{}", major(it.dev()), minor(it.dev()), it.ino());
+                ids.contains(id.as_str())
+            })
+        };
+        let mut folders = BTreeSet::from_iter(paths.iter().filter_map(|&path| path.parent()));
+        folders.retain(|folder| {
+            is_locked(folder)
+                || self.before.children(folder).any(|(path, it)| !it.is_folder && is_locked(&path))
+        });
+        folders
     }
 
     /// The paths in whose group another program has changed a file, or has one open.
