@@ -221,6 +221,13 @@ async fn the_write_back_leaves_a_locked_store_alone() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn a_database_never_has_the_journal_of_another_version() {
+    scenario("order_of_write_back").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn random_edits_survive() {
     script("survival.py 0 10").await;
 }

@@ -2,7 +2,7 @@
 //!
 //! Files enter and leave the project only by renames that cannot replace one, and each original
 //! moves to an archive. All copies are made first and removals come last, so a kill or a full disk
-//! leaves every file under its old or its new name.
+//! leaves every file under its old or its new name, or in the archive.
 
 use std::{
     collections::{BTreeMap, BTreeSet},
@@ -72,30 +72,66 @@ impl WriteBack<'_> {
 
     fn apply(&mut self, changes: &Changes) -> io::Result<()> {
         self.skipped = self.busy_paths(changes);
-        let mut additions = Vec::new();
-        let mut replacements = Vec::new();
+        let sidecars = self.sidecars(changes);
+        let all_sidecars = BTreeSet::from_iter(sidecars.values().flatten());
+        let write = |this: &mut Self, path: &PathBuf| {
+            this.write(path, sidecars.get(path).map(Vec::as_slice).unwrap_or_default(), changes)
+        };
+        let written = changes.written.keys().filter(|path| !all_sidecars.contains(path));
         // A file that becomes a folder, or the reverse, must make room first.
-        let mut late_additions = Vec::new();
-        for entry @ (path, _) in &changes.written {
-            if path.ancestors().any(|path| changes.removed.contains(path)) {
-                late_additions.push(entry);
-            } else if self.before.get(path).is_some() {
-                replacements.push(entry);
-            } else {
-                additions.push(entry);
-            }
+        let (late, mut early): (Vec<_>, Vec<_>) =
+            written.partition(|path| path.ancestors().any(|it| changes.removed.contains(it)));
+        // A renamed file gets its new name before its old one is reused.
+        early.sort_by_key(|path| self.before.get(path).is_some());
+        for path in early {
+            write(self, path)?;
         }
-        for (path, metadata) in additions {
-            self.try_change(path, |this, target| this.add(path, target, metadata))?;
-        }
-        for (path, metadata) in replacements {
-            self.try_change(path, |this, target| this.replace(path, target, metadata))?;
-        }
-        for path in changes.removed.iter().rev() {
+        for path in changes.removed.iter().rev().filter(|path| !all_sidecars.contains(path)) {
             self.try_change(path, |this, target| this.remove(path, target))?;
         }
-        for (path, metadata) in late_additions {
-            self.try_change(path, |this, target| this.add(path, target, metadata))?;
+        late.into_iter().try_for_each(|path| write(self, path))
+    }
+
+    /// For each staged file, the changed files that extend its name, as `db-wal` does for `db`.
+    fn sidecars(&self, changes: &Changes) -> BTreeMap<PathBuf, Vec<PathBuf>> {
+        let staged = BTreeSet::from_iter(self.staged.keys().cloned());
+        let removed = changes.removed.iter().filter(|path| !changes.written.contains_key(*path));
+        let mut sidecars: BTreeMap<PathBuf, Vec<PathBuf>> = BTreeMap::new();
+        for path in staged.iter().chain(removed) {
+            let main = main_file(path, &staged);
+            if main != *path && self.before.get(path).is_none_or(|old| !old.is_folder) {
+                sidecars.entry(main).or_default().push(path.clone());
+            }
+        }
+        sidecars
+    }
+
+    /// SQLite corrupts a database that it opens beside the WAL of another version. So the old
+    /// sidecars leave just before the file changes, and the new ones follow it.
+    fn write(&mut self, path: &Path, sidecars: &[PathBuf], changes: &Changes) -> io::Result<()> {
+        let group = || sidecars.iter().map(PathBuf::as_path).chain([path]);
+        let skip_together = |this: &mut Self| {
+            if group().any(|file| this.skipped.contains(file)) {
+                this.skipped.extend(group().map(Path::to_owned));
+            }
+        };
+        let is_replaced = self.before.get(path).is_some() && !changes.removed.contains(path);
+        if is_replaced && !sidecars.is_empty() && group().any(|file| self.is_in_use(file)) {
+            self.skipped.insert(path.to_owned());
+        }
+        skip_together(self);
+        let before = self.before;
+        for old in sidecars.iter().filter(|file| before.get(file).is_some()) {
+            self.try_change(old, |this, target| this.remove(old, target))?;
+        }
+        skip_together(self);
+        self.try_change(path, |this, target| match is_replaced {
+            true => this.replace(path, target, &changes.written[path]),
+            false => this.add(path, target, &changes.written[path]),
+        })?;
+        skip_together(self);
+        for (new, metadata) in sidecars.iter().filter_map(|it| changes.written.get_key_value(it)) {
+            self.try_change(new, |this, target| this.add(new, target, metadata))?;
         }
         Ok(())
     }
@@ -237,20 +273,21 @@ impl WriteBack<'_> {
         for file in &files {
             groups.entry(main_file(file, &files)).or_default().push(file);
         }
-        let is_in_use = |path: &&PathBuf| {
-            self.target(path).is_some_and(|target| {
-                Stamp::at(&target) != self.before.get(path) || may_be_open(&target)
-            })
-        };
         groups
             .into_values()
             .filter(|group| {
-                group.iter().any(|it| paths.contains(it)) && group.iter().any(is_in_use)
+                group.iter().any(|it| paths.contains(it))
+                    && group.iter().any(|it| self.is_in_use(it))
             })
             .flatten()
             .filter(|path| paths.contains(path))
             .cloned()
             .collect()
+    }
+
+    fn is_in_use(&self, path: &Path) -> bool {
+        self.target(path)
+            .is_some_and(|it| Stamp::at(&it) != self.before.get(path) || may_be_open(&it))
     }
 
     /// `None` unless its parents are real folders. A link could lead anywhere.
