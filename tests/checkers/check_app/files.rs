@@ -228,6 +228,13 @@ async fn a_database_never_has_the_journal_of_another_version() {
 #[tokio::test]
 #[ignore = "slow"]
 #[cfg(feature = "slow-tests")]
+async fn a_setup_that_rotates_the_parent_loses_no_upload() {
+    scenario("renamed_parent").await;
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
 async fn random_edits_survive() {
     script("survival.py 0 10").await;
 }

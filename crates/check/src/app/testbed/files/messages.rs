@@ -72,6 +72,14 @@ pub(super) fn kept(layer: &Path) -> String {
     )
 }
 
+pub(super) fn original_kept(folder: &Path, copy: &Path) -> String {
+    format!(
+        "{} has lost files, perhaps because it was moved or replaced. Its earlier files are in {}. Move back what you need.",
+        folder.display(),
+        copy.display()
+    )
+}
+
 pub(super) fn killed_in_overlay(archives: &Path) -> String {
     let mut text =
         "An earlier check was killed before it had applied your commands' changes.".to_owned();

@@ -104,7 +104,8 @@ impl MountedFolder {
             .is_some_and(|copy| id(&self.workspace.folder) == Some(copy))
     }
 
-    /// The kernel detaches a mount if a process outside removes its mount point.
+    /// The kernel detaches a mount if a process outside removes its mount point. If a parent is
+    /// renamed, the mount moves along.
     fn verify_mount(&self) -> io::Result<()> {
         if self.view == View::Overlay {
             return validation::check_parents(&self.workspace.folder);
@@ -113,8 +114,15 @@ impl MountedFolder {
             return Ok(());
         }
         Err(io::Error::other(
-            "another program removed or replaced it, so your commands no longer see its copy. Run the check again",
+            "another program removed or replaced it, or a command moved its parent, so your commands no longer see its copy. Check that it still has your files. If the setup moves the parent, name the parent in `files`",
         ))
+    }
+
+    fn has_lost_files(&self) -> bool {
+        let original = self.workspace.original();
+        !archive::all_files(&original, |path| {
+            disk::is_equal(&original.join(path), &self.workspace.folder.join(path))
+        })
     }
 
     fn scan_and_rescue(&mut self) -> io::Result<()> {
@@ -225,6 +233,7 @@ impl Folder for MountedFolder {
         match mem::replace(&mut self.view, View::Closed) {
             View::Closed => return Ok(()),
             View::Missing => self.archive(),
+            _ if !self.is_mounted() && self.has_lost_files() => self.workspace.keep_original()?,
             _ => {}
         }
         self.unmount();

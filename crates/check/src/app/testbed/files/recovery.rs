@@ -37,6 +37,10 @@ fn discard_working_copy(abandoned: &Workspace) -> io::Result<()> {
         &scan(&copy)?,
         &mut Rescue::new(abandoned),
     )?;
+    let mut files = original.iter().filter(|version| version.metadata.is_file());
+    if files.any(|file| !abandoned.folder.join(&file.path).exists()) {
+        abandoned.keep_original()?;
+    }
     if original.is_empty() {
         // It was created as a mount point.
         fs::remove_dir(&abandoned.folder).ok();

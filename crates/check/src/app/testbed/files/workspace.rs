@@ -20,6 +20,7 @@ use nix::unistd::geteuid;
 use super::{
     chunks::ChunkStore,
     disk::{self, Access},
+    messages,
     scope::Scope,
     validation::SIZE_MAX,
 };
@@ -138,6 +139,15 @@ impl Workspace {
         let copy = self.original();
         disk::copy(&self.folder, &copy, Access::AsIs)?;
         Ok(copy)
+    }
+
+    /// Moves that copy to a folder that no check removes, and tells the user. A setup that has
+    /// rotated the folder's parent may delete the real files the next time that it runs.
+    pub(super) fn keep_original(&self) -> io::Result<()> {
+        let kept = self.home.with_extension("original");
+        fs::rename(self.home.join(SCRATCH), &kept).map_err(disk::at(&kept))?;
+        messages::warn(&messages::original_kept(&self.folder, &kept));
+        Ok(())
     }
 
     /// A backup appears and disappears by a rename, so no kill leaves a partial one.
