@@ -82,10 +82,12 @@ pub fn isolate(project: &Project) -> Result<Option<String>, String> {
         }
         Err(Failure::Unavailable(cause)) if project.redis_port.is_some() => Err(format!(
             "cannot isolate your commands, which --redis-port needs: {cause}. Otherwise, make them \
-             use REDIS_URL, remove that option, and pass --no-isolate"
+             use REDIS_URL, remove that option, and {}",
+            isolation::OPT_OUT
         )),
         Err(Failure::Unavailable(cause) | Failure::Incomplete(cause)) => Err(format!(
-            "cannot isolate your commands: {cause}. To run them without isolation, pass --no-isolate"
+            "cannot isolate your commands: {cause}. To run them without isolation, {}",
+            isolation::OPT_OUT
         )),
     }
 }

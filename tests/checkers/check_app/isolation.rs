@@ -113,3 +113,26 @@ async fn unavailable_isolation_runs_nothing_and_replaces_the_junit_file() {
     assert!(junit.contains("<error") && junit.contains("cannot isolate"), "{junit}");
     assert!(!folder.path().join("ran").exists());
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn no_hint_lifts_isolation_for_a_command_that_has_not_logged_in() {
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let port = listener.local_addr().unwrap().port();
+    let login = "psql -Xqc SELECT";
+    let connection = format!("{login} -h 127.0.0.1 -p {port}");
+    // To Locklab, any refused datagram is the lookup of a host name.
+    let lookup = format!("bash -c \"echo >/dev/udp/127.0.0.1/{port}\"; false");
+    for (command, flag) in [(connection, "--allow-port"), (lookup, "--no-isolate")] {
+        for (flags, has_hint) in [
+            (format!("--setup '{command}'"), false),
+            (format!("--setup '{login}' --serve '{command}'"), false),
+            (format!("--setup '{login}; {command}'"), true),
+        ] {
+            let (code, output) = run(check_app(&format!("--isolate {flags} -- true"))).await;
+            assert!(code == 2 && output.contains(". Point "), "{output}");
+            assert_eq!([flag, " real "].map(|it| output.contains(it)), [has_hint; 2], "{output}");
+        }
+    }
+}

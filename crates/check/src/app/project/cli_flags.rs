@@ -132,11 +132,12 @@ pub struct CheckAppArgs {
     #[arg(long, overrides_with = "no_isolate")]
     pub(crate) isolate: bool,
 
-    /// Let your commands reach any server
+    /// Let your commands reach any server, including your real database
     #[arg(long, overrides_with = "isolate")]
     pub(crate) no_isolate: bool,
 
-    /// Ports of 127.0.0.1 that isolated commands may reach, separated by commas
+    /// Ports of 127.0.0.1 that isolated commands may reach, separated by commas. They change the
+    /// real data there, so never allow the port of your database
     #[arg(long, value_name = "PORTS", value_delimiter = ',')]
     #[arg(value_parser = number::between::<u16>(1, u16::MAX))]
     pub(crate) allow_port: Vec<u16>,

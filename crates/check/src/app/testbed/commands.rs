@@ -1,6 +1,7 @@
 //! Starts the user's commands: the setup, the application, the workers and the operations.
 
 use std::{
+    cell::Cell,
     collections::BTreeSet,
     ffi::{OsStr, OsString},
     mem,
@@ -38,6 +39,7 @@ use crate::{
 const APP_PORTS: std::ops::Range<u16> = 12_000..30_000;
 
 const DEFAULT_REDIS_PORT: u16 = 6379;
+const DEFAULT_SQL_PORTS: [u16; 2] = [3306, 5432];
 
 /// Rails and its configuration of Puma read this variable.
 const PIDFILE: &str = "PIDFILE";
@@ -65,6 +67,16 @@ pub(crate) struct Commands<'a> {
     pub temp_folder: Option<PathBuf>,
     /// `None` until a finding needs its source lines.
     pub hooks: Option<&'a Hooks>,
+    /// The number of logins to the test database when the latest command started.
+    pub earlier_logins: Cell<usize>,
+}
+
+/// Whether a command is known to use the test database. If not, the server that isolation keeps it
+/// from may be the user's real database, so no hint may open the way there.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Login {
+    Seen,
+    Unknown,
 }
 
 impl Commands<'_> {
@@ -81,6 +93,7 @@ impl Commands<'_> {
             let file = folder.path().join(format!("{}.pid", identity.at.app.port()));
             variables.push((PIDFILE.to_owned(), file.to_string_lossy().into_owned()));
         }
+        self.earlier_logins.set(self.gate.borrow().logins);
         let gate = self.gate.clone();
         let on_exit = move || gate.notify();
         let spawn = || Process::spawn_without(command, &variables, &REMOVED, on_exit);
@@ -173,13 +186,11 @@ impl Commands<'_> {
             text += "\nRedis answered NOAUTH. Make the client use REDIS_URL or REDIS_PASSWORD, or \
                      pass --isolate, with which Redis needs no password.";
         }
-        let lookup = isolation::has_refused_datagram().then(|| {
-            "Your commands are isolated, so they cannot look up host names. If they need the \
-             network, pass --no-isolate"
-                .to_owned()
-        });
+        let login =
+            if traffic.logins > self.earlier_logins.get() { Login::Seen } else { Login::Unknown };
+        let lookup = isolation::has_refused_datagram().then(|| lookup_hint(login));
         text.extend(
-            refusals()
+            refusal_hint(login)
                 .map(|it| format!("Isolation refused {it}"))
                 .or(lookup)
                 .map(|it| format!("\n{it}.")),
@@ -222,20 +233,44 @@ pub(super) fn advice_on_exit(process: &Process, status: ExitStatus) -> &'static 
     }
 }
 
-/// The connections that isolation has refused, and how to allow them.
+/// The connections that isolation has refused to any command, and what to do about them.
 pub(crate) fn refusals() -> Option<String> {
+    refusal_hint(Login::Unknown)
+}
+
+fn refusal_hint(login: Login) -> Option<String> {
     let mut refused = isolation::refused();
     refused.retain(|it| !GIVEN.lock().contains(&it.port()));
-    // To allow that port would lead the commands to the user's real Redis.
     let advice = if refused.contains(&(Ipv4Addr::LOCALHOST, DEFAULT_REDIS_PORT).into()) {
-        format!("pass --redis-port {DEFAULT_REDIS_PORT}, so that Locklab's Redis answers there")
+        format!(
+            ", or pass --redis-port {DEFAULT_REDIS_PORT}, so that Locklab's Redis answers there"
+        )
+    } else if refused.iter().any(|it| DEFAULT_SQL_PORTS.contains(&it.port())) {
+        ": DATABASE_URL, or DB_HOST and DB_PORT".to_owned()
     } else {
-        "name a local port with --redis-port if it is that of Redis, and else with --allow-port"
-            .to_owned()
+        let other = match login {
+            Login::Seen => {
+                "If it is a disposable local service, pass --allow-port: your commands then change \
+                 that service's real data"
+            }
+            Login::Unknown => "If it is no database, see Isolation in Locklab's SECURITY.md",
+        };
+        format!(
+            ", such as DATABASE_URL. If the server is a local Redis, pass --redis-port. {other}"
+        )
     };
     let refused = list(refused.iter().map(ToString::to_string).collect());
     (!refused.is_empty())
-        .then(|| format!("a connection to {refused}. Point it at Locklab's variables, or {advice}"))
+        .then(|| format!("a connection to {refused}. Point it at Locklab's variables{advice}"))
+}
+
+fn lookup_hint(login: Login) -> String {
+    let hint = "Your commands are isolated, so they cannot look up host names. Point them at \
+        DATABASE_URL, REDIS_URL and STUB_URL, and download what they need before the check";
+    match login {
+        Login::Seen => format!("{hint}. Otherwise, {}", isolation::OPT_OUT),
+        Login::Unknown => hint.to_owned(),
+    }
 }
 
 /// Tells of refused connections during `work`, which may retry them for minutes.

@@ -29,6 +29,10 @@ use self::failure::Failure;
 
 use crate::app::waits;
 
+/// No hint names that flag without its risk.
+pub(crate) const OPT_OUT: &str = "pass --no-isolate, but only if every command uses Locklab's \
+    variables: any other would change your real servers";
+
 const FORWARDED_MAX: usize = 1_000;
 
 /// Namespaces belong to the process, so this is global too. It is set once they are entered.

@@ -202,7 +202,7 @@ impl Files {
             && messages::has_mount_error(error, &self.scope.folders)
             && self.layout_file.as_ref().is_some_and(|file| fs::remove_file(file).is_ok())
         {
-            messages::warn(messages::OVERLAY_LIMITS);
+            messages::warn(&messages::overlay_limits());
         }
     }
 }

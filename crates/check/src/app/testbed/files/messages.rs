@@ -6,11 +6,19 @@ use std::{
     path::{Path, PathBuf},
 };
 
-use crate::engine::text::list;
+use crate::{app::testbed::isolation::OPT_OUT, engine::text::list};
 
-pub(super) const OVERLAY_LIMITS: &str = "In an overlay, renaming an existing folder fails with EXDEV, \
-    and so does a rename from a volume or from outside the project. Use `mv`, which then copies, or \
-    pass --no-isolate.";
+pub(super) fn overlay_limits() -> String {
+    format!(
+        "In an overlay, renaming an existing folder fails with EXDEV, and so does a rename from a \
+         volume or from outside the project. Use `mv`, which then copies. {}.",
+        without_isolation()
+    )
+}
+
+pub(super) fn without_isolation() -> String {
+    format!("To work on the real folder instead, stop your development server and {OPT_OUT}")
+}
 
 pub(super) fn second_attempt(has_mount_error: bool, layout: &str) -> String {
     let cause = match has_mount_error {
@@ -93,7 +101,8 @@ pub(super) fn no_overlay(error: &io::Error) -> String {
     format!(
         "The project cannot have an overlay ({error}), so each folder of `files` stays a mount point. \
          A rename or a hard link across it fails with EXDEV, and removing it fails with EBUSY. Keep \
-         temporary files inside it, name a parent folder in `files`, or pass --no-isolate."
+         temporary files inside it, or name a parent folder in `files`. {}.",
+        without_isolation()
     )
 }
 

@@ -81,7 +81,8 @@ impl MountedFolder {
         mount(Some(&self.copy.root), folder, None::<&str>, MsFlags::MS_BIND, None::<&str>).map_err(
             |error| {
                 io::Error::other(format!(
-                    "a copy cannot be mounted over it ({error}). Pass --no-isolate"
+                    "a copy cannot be mounted over it ({error}). {}",
+                    messages::without_isolation()
                 ))
             },
         )

@@ -93,6 +93,7 @@ impl<'a> Testbed<'a> {
                 environment,
                 redis_router: &context.redis_router,
                 hooks: None,
+                earlier_logins: 0.into(),
                 temp_folder: None,
                 pid_folder: pid_folder(project)?,
                 gate: Gate::new(project.secrets.clone()),
