@@ -93,7 +93,7 @@ pub fn write_example(args: &CheckAppArgs) -> Option<Result<String, String>> {
             program = program()
         )),
         Err(error) if error.kind() == io::ErrorKind::AlreadyExists => Err(format!(
-            "{folder} already exists, and was left unchanged. Remove it, or run this in another folder"
+            "{folder} already exists, and was left unchanged. Rename it, or run this in another folder"
         )),
         Err(error) => Err(format!("cannot write {folder}: {error}. Run this in a writable folder")),
     })

@@ -66,7 +66,8 @@ impl ExternalServer {
         match missing? {
             missing if missing.is_empty() => Ok(server),
             missing => inconclusive(format!(
-                "the user `{}` of --db-server lacks {}. Grant that, or use the server's superuser",
+                "the user `{}` of --db-server lacks {}. Your commands get that user's \
+                 rights, so grant that, or use the superuser, only on a disposable server",
                 url.user,
                 missing.join("; and ")
             )),

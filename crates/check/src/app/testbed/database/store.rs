@@ -287,7 +287,7 @@ impl Store {
                 Some(table) if attempt == RESTORES_MAX => {
                     return inconclusive(format!(
                         "the table {table} changes again whenever Locklab restores it. Stop the \
-                         job that writes it, or pass --ignore {table}"
+                         job that writes it, or pass --ignore {table}, which also hides its races"
                     ));
                 }
                 _ => {}

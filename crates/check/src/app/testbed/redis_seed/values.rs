@@ -48,7 +48,7 @@ impl RedisSeed {
                 if size > CHANGED_BYTES_MAX || changes.len() == CHANGES_MAX {
                     return inconclusive(format!(
                         "one run changed more than {CHANGES_MAX} Redis keys, or {} MiB of them. \
-                         Use less data, or pass --ignore '{}'",
+                         Use less data, or pass --ignore '{}', which also hides their races",
                         CHANGED_BYTES_MAX >> 20,
                         redis_key::pattern(&key.1)
                     ));
