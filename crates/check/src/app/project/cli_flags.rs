@@ -88,7 +88,8 @@ pub struct CheckAppArgs {
     pub(crate) files: Vec<PathBuf>,
 
     /// A shell command that creates the tables and the seed data, such as one unit of a product. It
-    /// may take 10 minutes, or --patience if that is longer
+    /// may take 10 minutes, or --patience if that is longer. It may run twice or more, and nothing
+    /// outside the project is protected from it
     #[arg(long, value_name = "CMD")]
     #[arg(group = "source", value_hint = ValueHint::CommandString)]
     pub(crate) setup: Option<OsString>,
