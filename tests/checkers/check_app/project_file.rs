@@ -110,3 +110,17 @@ async fn a_failed_prepare_does_not_hide_the_race_of_a_later_operation() {
     let is_third = |it: &Value| it["id"] == "race" && it["operations"] == json!(["third", "third"]);
     assert!(code == 1 && list(&report, "findings").iter().any(is_third), "{report:#}");
 }
+
+#[tokio::test]
+async fn fixed_values_may_have_any_letter_case() {
+    let folder = tempfile::tempdir().unwrap();
+    for (keys, flags) in [
+        ("db = 'REDIS'\njobs = 'Auto'\nallow = ['Race']\nrequire = ['no-TTL']", ""),
+        ("", "--db Redis --jobs AUTO --allow RACE,Error --require No-TTL --time None"),
+    ] {
+        let file = format!("{keys}\ninvariants = ['SELECT 1']\noperations.a.run = 'true'");
+        fs::write(folder.path().join("locklab.toml"), file).unwrap();
+        let (code, output) = run(in_folder(folder.path(), flags)).await;
+        assert!(code == 64 && output.contains("but `db` is redis"), "{output}");
+    }
+}

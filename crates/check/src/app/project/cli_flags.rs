@@ -60,7 +60,7 @@ pub struct CheckAppArgs {
     pub(crate) given: GivenFlags,
 
     /// Write a small shop with a race into a new folder, and print the command that checks it
-    #[arg(long, value_name = "FRAMEWORK", conflicts_with_all = ["command", "setup", "serve"])]
+    #[arg(long, value_name = "FRAMEWORK", ignore_case = true, conflicts_with_all = ["command", "setup", "serve"])]
     pub(crate) example: Option<Framework>,
 
     /// Write locklab.toml for the project in this folder. It knows Django, FastAPI, Flask, Rails,
@@ -120,7 +120,13 @@ pub struct CheckAppArgs {
     pub(crate) only: Vec<String>,
 
     /// The database to start. It must be installed
-    #[arg(long, value_name = "DATABASE", default_value = "postgres", group = "source")]
+    #[arg(
+        long,
+        value_name = "DATABASE",
+        ignore_case = true,
+        default_value = "postgres",
+        group = "source"
+    )]
     pub(crate) db: DatabaseKind,
 
     /// Use this disposable server instead of starting one, such as postgres://user:password@host.
@@ -172,12 +178,12 @@ pub struct CheckAppArgs {
     pub(crate) strict: bool,
 
     /// Verdicts that are only warnings, separated by commas
-    #[arg(long, value_name = "VERDICTS", value_delimiter = ',')]
+    #[arg(long, value_name = "VERDICTS", ignore_case = true, value_delimiter = ',')]
     pub(crate) allow: Vec<Verdict>,
 
     /// Faults of your Redis locks that fail the check, separated by commas. By default, they are
     /// only reported
-    #[arg(long, value_name = "FAULTS", value_delimiter = ',')]
+    #[arg(long, value_name = "FAULTS", ignore_case = true, value_delimiter = ',')]
     pub(crate) require: Vec<LockFault>,
 
     /// Add the findings to locklab-accepted.toml, so that only new ones fail later checks
@@ -298,7 +304,7 @@ fn missing_separator(program: &str) -> Result<String, String> {
 pub(crate) struct TimeLimit(pub Option<Duration>);
 
 fn time_limit(text: &str) -> Result<TimeLimit, String> {
-    if text == "none" {
+    if text.eq_ignore_ascii_case("none") {
         return Ok(TimeLimit(None));
     }
     let duration = between(Duration::from_secs(1), Duration::from_secs(86_400))(text);

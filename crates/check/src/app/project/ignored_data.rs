@@ -90,7 +90,9 @@ impl Ignored {
     /// Rejects a name that is no table, no column, no outside call and no pattern of Redis keys.
     pub(crate) fn check(&self, tables: &[Arc<Table>]) -> Fallible<()> {
         let find = |name: &str| tables.iter().find(|it| it.name.eq_ignore_ascii_case(name));
-        let is_call = |name: &str| name.contains(" /") || name.split('.').next() == Some("email");
+        let is_call = |name: &str| {
+            name.contains(" /") || name.to_lowercase().split('.').next() == Some("email")
+        };
         let is_key = |name: &str| {
             tables.is_empty() || name.contains(':') || name.ends_with('*') && !name.ends_with(".*")
         };

@@ -20,7 +20,7 @@ impl FromStr for Jobs {
     fn from_str(text: &str) -> Result<Self, String> {
         match text.parse() {
             Ok(count @ 1..=JOBS_MAX) => Ok(Self::Fixed(count)),
-            _ if text == "auto" => Ok(Self::Auto),
+            _ if text.eq_ignore_ascii_case("auto") => Ok(Self::Auto),
             _ => Err(format!("expected a number from 1 to {JOBS_MAX}, or \"auto\"")),
         }
     }

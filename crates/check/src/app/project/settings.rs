@@ -142,7 +142,7 @@ impl Project {
         let replies = file.stub_replies.into_iter().map(|it| it.0);
         let db_server = args.db_server.as_deref().filter(|it| !it.is_empty());
         let db_server = db_server.map(ServerUrl::parse).transpose()?;
-        let named_db = args.given.has("db").then_some(args.db).or(file.db);
+        let named_db = args.given.has("db").then_some(args.db).or(file.db.map(|db| db.0));
         let server_db = db_server.as_ref().map(|it| it.dialect.into());
         if let Some((named, server)) = named_db.zip(server_db).filter(|(one, other)| one != other) {
             return Err(format!(
@@ -200,8 +200,13 @@ impl Project {
             stub_replies: args.stub_reply.iter().cloned().chain(replies).collect(),
             is_strict: args.strict || file.strict,
             has_hooks: !args.no_hooks,
-            allowed: [&file.allow[..], &args.allow].concat(),
-            required: [&file.require[..], &args.require].concat(),
+            allowed: file.allow.iter().map(|it| it.0).chain(args.allow.iter().copied()).collect(),
+            required: file
+                .require
+                .iter()
+                .map(|it| it.0)
+                .chain(args.require.iter().copied())
+                .collect(),
             accepted: accepted::read()?,
             accepts_all: args.accept,
             is_filtered: !args.only.is_empty() || args.replay.is_some() || recording.is_some(),

@@ -16,7 +16,7 @@ use hyper::{
 };
 use serde::{
     Deserialize, Deserializer,
-    de::{self, IgnoredAny},
+    de::{self, IgnoredAny, IntoDeserializer},
 };
 use toml::{
     Spanned,
@@ -41,7 +41,7 @@ pub(super) const NAME: &str = "locklab.toml";
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct ProjectFile {
-    pub db: Option<DatabaseKind>,
+    pub db: Option<AnyCase<DatabaseKind>>,
     pub setup: Option<String>,
     pub setup_inputs: Vec<Parsed<glob::Pattern>>,
     pub serve: Option<String>,
@@ -51,8 +51,8 @@ pub(crate) struct ProjectFile {
     pub ignore: Vec<String>,
     pub invariants: Vec<String>,
     pub stub_replies: Vec<Parsed<StubReply>>,
-    pub allow: Vec<Verdict>,
-    pub require: Vec<LockFault>,
+    pub allow: Vec<AnyCase<Verdict>>,
+    pub require: Vec<AnyCase<LockFault>>,
     pub strict: bool,
     #[serde(deserialize_with = "jobs")]
     pub jobs: Option<Jobs>,
@@ -96,6 +96,17 @@ pub(crate) struct Parsed<T>(pub T);
 impl<'de, T: FromStr<Err: Display>> Deserialize<'de> for Parsed<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         String::deserialize(deserializer)?.parse().map(Self).map_err(de::Error::custom)
+    }
+}
+
+/// One of a fixed set of lowercase names, which the user may write in any letter case.
+#[derive(Clone, Copy)]
+pub(crate) struct AnyCase<T>(pub T);
+
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for AnyCase<T> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        let name = String::deserialize(deserializer)?.to_ascii_lowercase();
+        T::deserialize(name.into_deserializer()).map(Self)
     }
 }
 
