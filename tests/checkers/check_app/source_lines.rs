@@ -191,3 +191,19 @@ except psycopg.Error as error:
     let (code, output) = project.check("--no-hooks --budget 1").await;
     assert!(code == 1 && !output.contains("shop.py:"), "{output}");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_trace_within_one_package_gives_no_line() {
+    let driver = r#"const store = new (require("ioredis"))(process.env.REDIS_URL);
+const fail = (error) => setImmediate(() => { throw new Error(error.message); });
+exports.get = () => new Promise((resolve) => store.get("n").then(resolve, fail));
+exports.set = (n) => store.set("n", n).then(() => process.exit(), () => process.exit(1));
+"#;
+    let program = "const driver = require('driver'); driver.get().then((n) => driver.set(+n + 1));";
+    let project =
+        TempProject::new(&[("node_modules/driver/index.js", driver), ("shop.js", program)]);
+    let (code, output) = project.check("--db redis --no-hooks --budget 1 -- node shop.js").await;
+    assert!(code == 1 && !output.contains("index.js:"), "{output}");
+}

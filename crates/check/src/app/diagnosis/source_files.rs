@@ -27,8 +27,8 @@ const RUNTIME_PATHS: [&str; 6] =
     ["/lib/python", "/lib/ruby/", "/usr/lib/", "/go/src/", "/pkg/mod/", "/libexec/src/"];
 /// Drivers and ORMs, which only pass statements on. `*` ends a prefix.
 const CLIENTS: &str = "\
-    .prisma @mikro-orm @prisma activerecord aiomysql asyncpg doctrine drizzle-orm httpcore \
-    httpx ioredis knex kysely mariadb mysql* objection peewee pg pg-* postgres predis \
+    .prisma @mikro-orm @prisma @redis activerecord aiomysql asyncpg doctrine drizzle-orm \
+    httpcore httpx ioredis knex kysely mariadb mysql* objection peewee pg pg-* postgres predis \
     psycopg* pymysql redis redis-* requests sequel sequelize sqlalchemy sqlmodel stripe \
     tortoise trilogy typeorm urllib3";
 /// Servers, frameworks and queues, which do likewise.
@@ -114,6 +114,17 @@ fn locate(path: &str, root: &Path) -> Option<(String, bool)> {
 pub(crate) fn client(frame: &Frame) -> Option<&str> {
     package_path(&frame.file)
         .filter(|path| is_listed(path, CLIENTS) || path.starts_with("django/db/"))
+}
+
+/// Whether a trace never leaves one package, as that of an error which a driver creates while it
+/// decodes a reply. Such a trace does not show who has sent the statement.
+pub(crate) fn is_within_one_package(frames: &[Frame]) -> bool {
+    let mut packages = frames
+        .iter()
+        .filter(|frame| package_path(&frame.file).is_some() || source_line(frame).is_some())
+        .map(|frame| package_path(&frame.file)?.split('/').next());
+    let first = packages.next().flatten();
+    first.is_some() && packages.all(|package| package == first)
 }
 
 /// The part of a path that follows its folder of packages.

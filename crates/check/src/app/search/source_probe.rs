@@ -157,7 +157,9 @@ async fn reject(
         .exchanges_of(role)
         .map(|exchange| String::from_utf8_lossy(&exchange.body).into_owned());
     let outputs = logs.chain(streams).chain(files).chain(bodies);
-    let mut traces = outputs.flat_map(|output| stack_trace::traces(&output, REJECTION));
+    let mut traces = outputs
+        .flat_map(|output| stack_trace::traces(&output, REJECTION))
+        .filter(|frames| !source_files::is_within_one_package(frames));
     Ok(traces.find(|frames| frames.iter().any(|frame| source_files::source_line(frame).is_some())))
 }
 
