@@ -39,11 +39,21 @@ fn marks(project: &TempProject, report: &Value) -> Vec<String> {
         let code = project.read(source["file"].as_str().unwrap());
         let line = code.lines().nth(source["line"].as_u64().unwrap() as usize - 1).unwrap();
         let statement = step["statement"].as_str().unwrap();
-        let mark = if statement.contains("SET ") { "write" } else { "read" };
-        assert!(line.ends_with(&format!("# {mark}")), "{statement}: {line}");
+        let mark = if statement.to_uppercase().contains("SET ") { "write" } else { "read" };
+        assert!(line.ends_with(&format!(" {mark}")), "{statement}: {line}");
         Some(mark.to_owned())
     });
     Vec::from_iter(marks.collect::<BTreeSet<_>>())
+}
+
+/// Checks `shop.mjs` of the same folder with one of its drivers.
+async fn check_node(driver: &str, flags: &str) -> (TempProject, Value) {
+    let settings = format!("serve = 'node shop.mjs {driver}'\noperations.bonus.request = 'POST /'");
+    let program = include_str!("../../fixtures/apps/hooks/shop.mjs");
+    let project = TempProject::new(&[("locklab.toml", &settings), ("shop.mjs", program)]);
+    let command = project.shell(&format!("exec locklab check-app --json --budget 2 {flags}"));
+    let (_, report) = report(command).await;
+    (project, report)
 }
 
 /// No execution has failed, and the two processes were replaced only to load the hooks.
@@ -206,4 +216,73 @@ exports.set = (n) => store.set("n", n).then(() => process.exit(), () => process.
         TempProject::new(&[("node_modules/driver/index.js", driver), ("shop.js", program)]);
     let (code, output) = project.check("--db redis --no-hooks --budget 1 -- node shop.js").await;
     assert!(code == 1 && !output.contains("index.js:"), "{output}");
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn node_gets_the_lines_of_redis_commands() {
+    for (driver, flags, expected) in [
+        ("ioredis", "", &["read", "write"][..]),
+        ("redis", "", &["read", "write"]),
+        ("concurrent", "", &["write"]),
+        ("redis", "--no-hooks", &[]),
+    ] {
+        let (project, report) = check_node(driver, &format!("--db redis {flags}")).await;
+        assert_eq!(marks(&project, &report), expected, "{driver} {flags}");
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn node_gets_the_line_that_calls_a_lock_library() {
+    let (project, report) = check_node("redlock", "--db redis").await;
+    let line = project.read("shop.mjs").lines().position(|it| it.ends_with("// acquire")).unwrap();
+    assert_eq!(report["locks"][0]["source"][0]["line"], line + 1, "{:#}", report["locks"]);
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn node_gets_the_lines_of_sql_and_is_not_traced_during_fix_trials() {
+    let postgres = "--setup 'psql -Xqc \"CREATE TABLE counters AS SELECT 0 AS n\"'";
+    let mysql = "--db mysql --setup 'mysql --protocol tcp -h $DB_HOST -P $DB_PORT -u $DB_USER $DB_NAME \
+        -e \"CREATE TABLE counters AS SELECT 0 AS n\"'";
+    for (driver, flags) in [("pg", postgres), ("sequelize", postgres), ("mysql2", mysql)] {
+        let (project, report) = check_node(driver, flags).await;
+        assert_eq!(marks(&project, &report), ["read", "write"], "{driver}");
+        let outcomes = project.read("outcomes");
+        // `FOR UPDATE` is tried only in a transaction.
+        let has_fix_trial = driver == "sequelize";
+        assert!(
+            outcomes.contains("traced") && (!has_fix_trial || outcomes.ends_with("plain\n")),
+            "{driver}: {outcomes}"
+        );
+    }
+}
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_compiled_node_command_gets_the_lines_of_its_source() {
+    let source = r#"const store = new (require("ioredis"))(process.env.REDIS_URL);
+store.once("ready", async () => {
+  const n = Number(await store.get("n")); // read
+  await store.set("n", n + 1); // write
+  process.exit();
+});
+"#;
+    let compiled = format!("'use strict';\n\n{source}//# sourceMappingURL=shop.map");
+    let map =
+        r#"{"version": 3, "sources": ["../shop.ts"], "mappings": ";;AAAA;AACA;AACA;AACA;AACA"}"#;
+    let project = TempProject::new(&[
+        ("shop.ts", source),
+        ("dist/shop.js", &compiled),
+        ("dist/shop.map", map),
+    ]);
+    let command = "exec locklab check-app --json --db redis --budget 1 -- node dist/shop.js";
+    let (_, report) = report(project.shell(command)).await;
+    assert_eq!(marks(&project, &report), ["read", "write"]);
+    assert_eq!(report["findings"][0]["conflict"][0]["source"][0]["file"], "shop.ts");
 }

@@ -1,10 +1,10 @@
-//! Chooses among the threads and tasks of a process the one that has sent a statement.
+//! Chooses among the threads, tasks or calls of a process the one that has sent a statement.
 
 use crate::app::{
     diagnosis::{source_call_sites, source_files, source_wrappers::StepStack},
     model::{
         history::History,
-        stack::{Frame, Sample, Stack},
+        stack::{AsyncCall, Frame, Sample, Stack},
         statement::sql_facts::Kind,
     },
 };
@@ -25,6 +25,10 @@ fn sender<'a>(sample: &'a Sample, samples: &[Sample], is_redis: bool) -> Option<
     let others =
         samples.iter().filter(|other| other.process == sample.process && other.step != sample.step);
     let (idle, busy): (Vec<&Sample>, Vec<&Sample>) = others.partition(|other| other.step.is_none());
+    if sample.dump.has_async_calls() {
+        let kind = if is_redis { AsyncCall::Redis } else { AsyncCall::Other };
+        return only_call(sample, &idle, kind);
+    }
     let is_in_all = |samples: &[&Sample], stack: &Stack| {
         !samples.is_empty() && samples.iter().all(|other| other.dump.stacks.contains(stack))
     };
@@ -35,8 +39,6 @@ fn sender<'a>(sample: &'a Sample, samples: &[Sample], is_redis: bool) -> Option<
     candidates.retain(|stack| !stack.is_empty() && !is_in_all(background, stack));
     // A task that awaits the whole request stays there from one statement to the next.
     prefer(&mut candidates, |stack| !is_in_all(&busy, stack));
-    let has_line =
-        |stack: &[Frame]| stack.iter().any(|frame| source_files::source_line(frame).is_some());
 
     let is_in_client = |stack: &Stack| {
         let mut called =
@@ -52,6 +54,30 @@ fn sender<'a>(sample: &'a Sample, samples: &[Sample], is_redis: bool) -> Option<
     });
     let frames = &first[..first.len() - outer.max().unwrap_or_default()];
     (candidates.iter().all(|stack| *stack == first) && has_line(frames)).then_some(frames)
+}
+
+/// Any call in flight may be the held one, so there is no tie-break. Only a known caller that also
+/// waits in the idle process, such as a queue's poll, is ruled out.
+fn only_call<'a>(sample: &'a Sample, idle: &[&Sample], kind: AsyncCall) -> Option<&'a [Frame]> {
+    let is_background =
+        |stack: &Stack| stack.len() > 1 && idle.iter().any(|it| it.dump.stacks.contains(stack));
+    let stacks = sample.dump.stacks.iter();
+    let mut calls = stacks.filter(|it| AsyncCall::of(it) == Some(kind) && !is_background(it));
+    let first = calls.next()?;
+    (calls.next().is_none() && has_line(first)).then_some(first.as_slice())
+}
+
+/// Whether Node's hook gives this stack to statements on unrelated tables. It reports the project's
+/// nearest line, which for an application in a package may be only a middleware's `next()`.
+pub(crate) fn is_unspecific(stack: &StepStack, all: &[StepStack]) -> bool {
+    let mut same_call = all.iter().filter(|it| it.frames == stack.frames && !it.tables.is_empty());
+    AsyncCall::of(&stack.frames) == Some(AsyncCall::Other)
+        && !stack.tables.is_empty()
+        && same_call.any(|other| other.tables.is_disjoint(&stack.tables))
+}
+
+fn has_line(stack: &[Frame]) -> bool {
+    stack.iter().any(|frame| source_files::source_line(frame).is_some())
 }
 
 fn prefer(candidates: &mut Vec<&Stack>, is_preferred: impl Fn(&Stack) -> bool) {

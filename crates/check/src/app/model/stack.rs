@@ -15,6 +15,24 @@ pub(crate) struct Frame {
 /// The innermost frame comes first.
 pub(crate) type Stack = Vec<Frame>;
 
+/// Node has no waiting threads, so its hook lists the calls that wait for a server instead.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum AsyncCall {
+    Redis,
+    Other,
+}
+
+impl AsyncCall {
+    /// Reads the marker with which such a stack begins. `None` for the stack of a thread.
+    pub(crate) fn of(stack: &[Frame]) -> Option<Self> {
+        match stack.first()?.file.as_str() {
+            "<redis call>" => Some(Self::Redis),
+            "<other call>" => Some(Self::Other),
+            _ => None,
+        }
+    }
+}
+
 /// A statement in PHP that may have called the driver.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct CallSite {
@@ -34,6 +52,10 @@ pub(crate) struct StackDump {
 }
 
 impl StackDump {
+    pub(crate) fn has_async_calls(&self) -> bool {
+        self.stacks.iter().any(|stack| AsyncCall::of(stack).is_some())
+    }
+
     /// A frame is a line of tab-separated fields, and an empty line ends a stack. `?` marks call sites.
     pub(crate) fn parse(text: &str) -> Self {
         let frame = |row: &str| match row.split('\t').collect::<Vec<_>>()[..] {

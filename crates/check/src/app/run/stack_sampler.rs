@@ -96,9 +96,10 @@ impl StackSampler {
     }
 
     /// A driver in C defers the handler until it returns. By then, other threads have moved on.
+    /// So have all calls of a Node process that answers late.
     fn take_late_answer(&mut self, hooks: &Hooks, process: Pid) {
         let Some(mut dump) = hooks.take_dump(process) else { return };
-        dump.stacks.truncate(1);
+        dump.stacks.truncate(usize::from(!dump.has_async_calls()));
         for step in self.pending.remove(&process).unwrap_or_default() {
             self.samples.push(Sample {
                 process: process.as_raw(),

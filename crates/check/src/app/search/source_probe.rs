@@ -37,7 +37,8 @@ const LOG_FILES: [&str; 3] = ["log/*.log", "storage/logs/*.log", "var/log/*.log"
 
 const LOG_MAX: u64 = 1 << 20;
 const NO_HOOK: &str = "Findings may lack source lines, because Locklab's hook did not load. Check that \
-    your command keeps PYTHONPATH, RUBYOPT and PHP's auto_prepend_file, and that PHP has pcntl.";
+    your command keeps PYTHONPATH, RUBYOPT, NODE_OPTIONS and PHP's auto_prepend_file, and that \
+    PHP has pcntl.";
 
 /// All jobs write the same log files, so only one at a time may inject an error.
 static SHARED_LOGS: tokio::sync::Mutex<()> = tokio::sync::Mutex::const_new(());
@@ -56,7 +57,8 @@ pub(super) async fn find(
     let mut printed = Vec::new();
     for (traced, index) in run.trace.iter().filter(|(_, index)| steps.contains(index)) {
         wanted.push(traced.id);
-        if stacks.iter().any(|stack| stack.id == traced.id) {
+        let sampled = stacks.iter().find(|stack| stack.id == traced.id);
+        if sampled.is_some_and(|stack| !source_threads::is_unspecific(stack, &stacks)) {
             continue;
         }
         let path = code_path(operations, run, traced.id);
@@ -76,7 +78,10 @@ pub(super) async fn find(
             .any(|other| other.id.label != stack.id.label && other.frames == stack.frames);
         is_shared && stack.frames.iter().all(|frame| source_files::client(frame).is_none())
     };
-    stacks.extend(printed.iter().filter(|stack| !is_of_handler(stack)).cloned());
+    for stack in printed.iter().filter(|stack| !is_of_handler(stack)) {
+        stacks.retain(|sampled| sampled.id != stack.id);
+        stacks.push(stack.clone());
+    }
     Ok(source_wrappers::source_lines(&stacks, &wanted))
 }
 
@@ -93,6 +98,7 @@ async fn sample(
     let conditions =
         Conditions { sampler: Some(Rc::clone(&sampler)), locks, ..Conditions::default() };
     runner.reset(operations).await?;
+    let _trace_file = hooks.start_tracing(runner.testbed.commands.trace_id)?;
     let replay = runner.probe(operations, &run.plan, &conditions).await?;
     let programs = Vec::from_iter(runner.testbed.processes.values().flatten());
     let samples = sampler.take().finish(hooks, &programs).await;

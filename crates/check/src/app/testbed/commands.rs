@@ -20,7 +20,7 @@ use crate::{
         testbed::{
             context::Context,
             environment::{Addresses, Environment, REMOVED},
-            hooks::Hooks,
+            hooks::{Hooks, TraceId},
             isolation,
             output_excerpt::excerpt,
             temp_folder::TempFolder,
@@ -67,6 +67,7 @@ pub(crate) struct Commands<'a> {
     pub temp_folder: Option<PathBuf>,
     /// `None` until a finding needs its source lines.
     pub hooks: Option<&'a Hooks>,
+    pub trace_id: TraceId,
     /// The number of logins to the test database when the latest command started.
     pub earlier_logins: Cell<usize>,
 }
@@ -83,7 +84,7 @@ impl Commands<'_> {
     pub(crate) fn spawn(&self, command: &[OsString], identity: &Identity) -> Fallible<Process> {
         let mut variables = self.environment.variables(identity.at, identity.buyer);
         variables.extend(identity.token.clone().map(|token| ("TOKEN".to_owned(), token)));
-        variables.extend(self.hooks.iter().flat_map(|hooks| hooks.variables.clone()));
+        variables.extend(self.hooks.iter().flat_map(|hooks| hooks.variables(self.trace_id)));
         variables.extend(
             self.temp_folder
                 .iter()

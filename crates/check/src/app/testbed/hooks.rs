@@ -1,17 +1,18 @@
-//! The hooks with which Python, Ruby and PHP write their stacks on a signal. They are loaded through
-//! the environment, so the user's project stays unchanged.
+//! The hooks with which Python, Ruby, PHP and Node write their stacks on a signal. They are loaded
+//! through the environment, so the user's project stays unchanged.
 
 use std::{
     fs::{self, DirBuilder, File, Permissions},
     io::{self, Read},
     os::unix::fs::{DirBuilderExt, PermissionsExt},
-    path::Path,
+    path::{Path, PathBuf},
 };
 
 use nix::{
     sys::signal::{Signal, kill},
     unistd::Pid,
 };
+use tempfile::NamedTempFile;
 
 use crate::app::{
     model::stack::{HOOK_FOLDER, StackDump},
@@ -21,7 +22,8 @@ use crate::app::{
 /// A process without a hook ignores it, and servers leave it alone.
 const SIGNAL: Signal = Signal::SIGURG;
 const DUMP_MAX: u64 = 1 << 20;
-const FILES: [(&str, &str); 6] = [
+const FILES: [(&str, &str); 7] = [
+    ("stacks.cjs", include_str!("hooks/stacks.cjs")),
     ("sitecustomize.py", include_str!("hooks/sitecustomize.py")),
     ("stacks.rb", include_str!("hooks/stacks.rb")),
     ("stacks.php", include_str!("hooks/stacks.php")),
@@ -30,11 +32,25 @@ const FILES: [(&str, &str); 6] = [
     ("bin/php", include_str!("hooks/php.sh")),
 ];
 
+/// Tells the jobs apart, so that tracing slows down only the commands of one.
+#[derive(Clone, Copy)]
+pub(crate) struct TraceId(u64);
+
+impl TraceId {
+    pub(super) fn random() -> Self {
+        Self(rand::random())
+    }
+
+    fn file_name(self) -> String {
+        format!("trace-{:016x}", self.0)
+    }
+}
+
 /// Dropping it removes its files.
 pub(crate) struct Hooks {
     folder: TempFolder,
     /// What loads them into a command.
-    pub(super) variables: Vec<(String, String)>,
+    variables: Vec<(String, String)>,
 }
 
 impl Hooks {
@@ -67,6 +83,21 @@ impl Hooks {
         Ok(Self { variables: variables(path), folder })
     }
 
+    pub(super) fn variables(&self, id: TraceId) -> Vec<(String, String)> {
+        let file = self.stacks_folder().join(id.file_name()).to_string_lossy().into_owned();
+        self.variables.iter().cloned().chain([("LOCKLAB_TRACE_FILE".to_owned(), file)]).collect()
+    }
+
+    /// Node's hook follows asynchronous calls, which is slow, only until this file is dropped.
+    pub(crate) fn start_tracing(&self, id: TraceId) -> io::Result<NamedTempFile> {
+        let name = id.file_name();
+        tempfile::Builder::new().prefix(&name).rand_bytes(0).tempfile_in(self.stacks_folder())
+    }
+
+    fn stacks_folder(&self) -> PathBuf {
+        self.folder.path().join("stacks")
+    }
+
     /// Whether a process may have one of the runtimes that the variables are for, also as a library.
     pub(crate) fn applies_to(process: i32) -> bool {
         let Ok(maps) = fs::read_to_string(format!("/proc/{process}/maps")) else { return true };
@@ -77,7 +108,7 @@ impl Hooks {
     pub(crate) fn can_sample(process: i32) -> bool {
         let program = fs::read_link(format!("/proc/{process}/exe")).unwrap_or_default();
         let name = program.file_name().unwrap_or_default().to_string_lossy();
-        ["php", "python", "ruby"].iter().any(|runtime| name.starts_with(runtime))
+        ["node", "php", "python", "ruby"].iter().any(|runtime| name.starts_with(runtime))
     }
 
     /// Whether the process has a handler for the signal.
@@ -95,7 +126,7 @@ impl Hooks {
 
     /// What the process has written since the last call.
     pub(crate) fn take_dump(&self, process: Pid) -> Option<StackDump> {
-        let path = self.folder.path().join(format!("stacks/{process}"));
+        let path = self.stacks_folder().join(process.to_string());
         let mut bytes = Vec::new();
         let length = File::open(&path).ok()?.take(DUMP_MAX).read_to_end(&mut bytes).ok()?;
         fs::remove_file(path).ok()?;
@@ -125,7 +156,13 @@ fn variables(folder: &str) -> Vec<(String, String)> {
         }),
         // Node's default of 10 frames often ends within the ORM.
         environment::extended("NODE_OPTIONS", |own| {
-            joined(["--stack-trace-limit=30", own.unwrap_or_default()], " ")
+            joined(
+                [
+                    &format!("--stack-trace-limit=30 --require {folder}/stacks.cjs"),
+                    own.unwrap_or_default(),
+                ],
+                " ",
+            )
         }),
     ];
     variables.into_iter().flatten().collect()

@@ -1,0 +1,232 @@
+// On SIGURG, writes for Locklab the stack of each call that waits for a server.
+//
+// Node has no stack while it waits, so each promise and timer remembers the call that led to it.
+// That slows down every `await`, so the hook traces only while Locklab's trace file exists.
+// @ts-check
+'use strict';
+const { createHook, executionAsyncId, executionAsyncResource } = require('async_hooks');
+const fs = require('fs');
+const Module = require('module');
+const { Socket } = require('net');
+const { performance } = require('perf_hooks');
+const { fileURLToPath } = require('url');
+const { runInNewContext } = require('vm');
+const { isMainThread } = require('worker_threads');
+
+/** @typedef {{file: string, line: number, column: number, name: string}} Frame */
+/** @typedef {{driver: string, frames: Frame[]}} Call An unknown caller has no frames. */
+/** @typedef {{bytesRead: number, calls: Call[]}} Writes What a socket has sent since it last read. */
+
+const TRACE_FILE = process.env.LOCKLAB_TRACE_FILE ?? '';
+// If tracing adds more than this to one replay, the process goes on without it.
+const OVERHEAD_MAX_MS = 5000;
+// A socket is not among these, because it outlives the call that opened it.
+const CONTINUATIONS = new Set(['PROMISE', 'TickObject', 'Microtask', 'Immediate', 'Timeout']);
+// The name ends at a hyphen, so that `pg-pool` is a part of `pg`.
+const PACKAGE = /^.*\/(?:node_modules|share\/nodejs)\/([^/-]+)/;
+
+/** @type {Set<string>} The packages that have written to a server. */
+const drivers = new Set();
+/** @type {WeakSet<Socket>} The sockets whose driver is among those. */
+const knownSockets = new WeakSet();
+/** @type {WeakMap<object, Frame[]>} The project's frames behind each continuation. */
+let origins = new WeakMap();
+/** @type {Map<number, Call>} The promises that a driver has constructed, and not yet resolved. */
+const promises = new Map();
+/** @type {Map<Socket, Writes>} */
+const sockets = new Map();
+let isTracing = false;
+let overheadMs = 0;
+
+/** @type {() => NodeJS.CallSite[]} Another context has its own `Error`, so the application's is unchanged. */
+const callSites = runInNewContext(
+  'Error.stackTraceLimit = 50; Error.prepareStackTrace = (_, sites) => sites; () => new Error().stack',
+  {},
+  __filename,
+);
+const asyncHook = createHook({ init: quietly(onResource), promiseResolve: (id) => promises.delete(id) });
+
+/**
+ * @template {unknown[]} Arguments
+ * @param {(...values: Arguments) => void} action
+ * @returns {(...values: Arguments) => void}
+ */
+function quietly(action) {
+  return (...values) => {
+    try {
+      action(...values);
+    } catch {
+      // The error would be raised in the application's code.
+    }
+  };
+}
+
+/** @type {(site: NodeJS.CallSite) => string} */
+const fileOf = (site) => site.getFileName() ?? '';
+/** @type {(site: NodeJS.CallSite) => boolean} */
+const isFile = (site) => /^(\/|file:)/.test(fileOf(site));
+/** @type {(site: NodeJS.CallSite | undefined) => string} Empty outside a package. */
+const packageOf = (site) => (site && PACKAGE.exec(fileOf(site))?.[1]) ?? '';
+/** @type {(file: string) => string} */
+const pathOf = (file) => (file.startsWith('file:') ? fileURLToPath(file) : file);
+/** @type {(site: NodeJS.CallSite) => Frame} */
+const frameOf = (site) => ({
+  file: fileOf(site),
+  line: site.getLineNumber() ?? 0,
+  column: site.getColumnNumber() ?? 0,
+  name: site.getFunctionName() ?? '',
+});
+
+/** @returns {NodeJS.CallSite[]} */
+function currentStack() {
+  return callSites().filter((site) => fileOf(site) !== __filename && !fileOf(site).startsWith('node:'));
+}
+
+/**
+ * The project's frames that have led here. An async frame shows where a result is awaited, which
+ * need not be where the call was made.
+ * @param {NodeJS.CallSite[]} sites
+ * @returns {Frame[]}
+ */
+function originOf(sites) {
+  const own = sites.filter((site) => isFile(site) && !packageOf(site));
+  if (own.length > 0 && !own[0].isAsync()) return own.map(frameOf);
+  return origins.get(executionAsyncResource()) ?? [];
+}
+
+/** @type {(id: number, type: string, triggerId: number, resource: object) => void} */
+function onResource(id, type, triggerId, resource) {
+  if (!CONTINUATIONS.has(type)) return;
+  const started = performance.now();
+  const sites = currentStack();
+  const isUnchained = type === 'PROMISE' && triggerId === executionAsyncId();
+  // The promise of an async function is created at its header, which sends nothing.
+  const origin = originOf(isUnchained ? sites.slice(1) : sites);
+  origins.set(resource, origin);
+
+  const driver = isUnchained && sites[0]?.isConstructor() ? packageOf(sites[1]) : '';
+  if (drivers.has(driver)) {
+    // A package may call on its own behalf, as a queue's worker does.
+    const callers = sites.filter((site) => isFile(site) && packageOf(site) !== driver);
+    promises.set(id, { driver, frames: origin.length > 0 ? origin : callers.map(frameOf) });
+  }
+  overheadMs += performance.now() - started;
+  if (overheadMs > OVERHEAD_MAX_MS) updateTracing();
+}
+
+/** @param {Socket} socket */
+function onWrite(socket) {
+  if (!isTracing && knownSockets.has(socket)) return;
+  const isOutgoing = !Reflect.get(socket, 'server') && (socket.connecting || socket.remotePort);
+  if (!isOutgoing) return;
+  const sites = currentStack();
+  const writer = sites.find(isFile);
+  const driver = packageOf(writer);
+  if (driver) drivers.add(driver);
+  knownSockets.add(socket);
+  if (!isTracing) return;
+
+  forgetAnsweredWrites();
+  const writes = sockets.get(socket) ?? { bytesRead: socket.bytesRead, calls: [] };
+  // In a bundle, the driver's lines look like the project's.
+  writes.calls.push({ driver, frames: writer && !driver ? [] : originOf(sites) });
+  sockets.set(socket, writes);
+}
+
+function forgetAnsweredWrites() {
+  for (const [socket, { bytesRead }] of sockets) {
+    if (socket.destroyed || socket.bytesRead > bytesRead) sockets.delete(socket);
+  }
+}
+
+/**
+ * One row of a stack, or nothing if the line in the source is unknown.
+ * @param {Frame} frame
+ * @returns {string}
+ */
+function describeFrame({ file, line, column, name }) {
+  const entry = Module.findSourceMap(file)?.findEntry(line - 1, column - 1) ?? {};
+  const { originalSource = '', originalLine = 0 } = /** @type {Partial<Module.SourceMapping>} */ (entry);
+  if (fs.existsSync(pathOf(originalSource))) return `${pathOf(originalSource)}\t${originalLine + 1}\t${name}\n`;
+  // Compiling TypeScript moves its lines, unless Node itself strips the types.
+  const isCompiled = /\.[cm]?tsx?$/.test(file) && !process.features.typescript;
+  return isCompiled ? '' : `${pathOf(file)}\t${line}\t${name}\n`;
+}
+
+/**
+ * The first row tells Locklab whether the call is to Redis.
+ * @param {Call} call
+ * @returns {string}
+ */
+function describeCall({ driver, frames }) {
+  const marker = /redis|valkey/.test(driver) ? '<redis call>' : '<other call>';
+  return `${marker}\t0\t\n${frames.map(describeFrame).join('')}`;
+}
+
+function writeStacks() {
+  forgetAnsweredWrites();
+  const promised = [...promises.values()];
+  // A driver that writes from its queue has lost the caller, but its promise has not.
+  const written = [...sockets.values()]
+    .flatMap((writes) => writes.calls)
+    .filter((call) => call.frames.length > 0 || !promised.some(({ driver }) => driver === call.driver));
+  const stacks = new Set([...promised, ...written].map(describeCall));
+  const path = `${__dirname}/stacks/${process.pid}`;
+  fs.writeFileSync(`${path}.part`, [...stacks].join('\n'));
+  fs.renameSync(`${path}.part`, path);
+}
+
+function updateTracing() {
+  const isWanted = overheadMs <= OVERHEAD_MAX_MS && fs.existsSync(TRACE_FILE);
+  if (isWanted === isTracing) return;
+  isTracing = isWanted;
+  if (isTracing) {
+    overheadMs = 0;
+    asyncHook.enable();
+  } else {
+    asyncHook.disable();
+    origins = new WeakMap();
+    promises.clear();
+    sockets.clear();
+  }
+}
+
+/**
+ * @param {'connect' | 'write'} method
+ * @param {(socket: Socket) => void} observer
+ */
+function observeSockets(method, observer) {
+  const original = Socket.prototype[method];
+  Socket.prototype[method] = function (/** @type {unknown[]} */ ...values) {
+    observer(this);
+    return Reflect.apply(original, this, values);
+  };
+}
+
+/** Leaves out packages, or errors would name sources that most packages do not ship. */
+function enableSourceMaps() {
+  if (Module.setSourceMapsSupport) {
+    Module.setSourceMapsSupport(true, { nodeModules: false });
+    return;
+  }
+  // Node before 22.14 lacks that option, so it must not see the comment that names a package's map.
+  const compile = Reflect.get(Module.prototype, '_compile');
+  /** @type {(this: Module, code: string, file: string, ...rest: unknown[]) => unknown} */
+  function compileWithoutMap(code, file, ...rest) {
+    const text = PACKAGE.test(file) ? code.replace(/\n\/\/# sourceMappingURL=[\w.-]+\s*$/, '') : code;
+    return compile.call(this, text, file, ...rest);
+  }
+  Reflect.set(Module.prototype, '_compile', compileWithoutMap);
+  process.setSourceMapsEnabled(true);
+}
+
+function install() {
+  fs.watch(`${__dirname}/stacks`, { persistent: false }, quietly(updateTracing)).on('error', () => {});
+  // A command that starts during a replay has loaded its modules by the time that it connects.
+  observeSockets('connect', quietly(updateTracing));
+  observeSockets('write', quietly(onWrite));
+  process.on('SIGURG', quietly(writeStacks));
+  if (!process.sourceMapsEnabled) enableSourceMaps();
+}
+
+if (TRACE_FILE && isMainThread) quietly(install)();
