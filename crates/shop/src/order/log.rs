@@ -6,6 +6,7 @@ use parking_lot::Mutex;
 use tokio::time::{Duration, Instant};
 
 use crate::{
+    measure::clock::millis,
     order::{
         Order,
         receipt::{Failure, Receipt},
@@ -62,7 +63,6 @@ impl PurchaseLog {
         };
         let Some(unlogged) = limit.admit() else { return };
         let product = &order.items[0].product;
-        let ms = |duration: Duration| duration.as_secs_f64() * 1_000.0;
         macro_rules! line {
             ($level:ident, $message:literal) => {
                 tracing::$level!(
@@ -73,10 +73,10 @@ impl PurchaseLog {
                     order_id = order.id.as_str(),
                     run_id = order.run_id.as_ref().map(RunId::as_str),
                     trace_id = span::trace_id(),
-                    duration_ms = ms(receipt.duration),
-                    wait_ms = ms(receipt.wait),
-                    work_ms = ms(receipt.work),
-                    hold_ms = ms(receipt.hold),
+                    duration_ms = millis(receipt.duration),
+                    wait_ms = millis(receipt.wait),
+                    work_ms = millis(receipt.work),
+                    hold_ms = millis(receipt.hold),
                     retries = receipt.retries,
                     unlogged = (unlogged > 0).then_some(unlogged),
                     $message
