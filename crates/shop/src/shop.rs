@@ -187,7 +187,7 @@ impl Shop {
         let mut recorder = self.recorder.begin(order);
         match &self.strategies[order.strategy] {
             StrategyImpl::Lock(manager) => {
-                let purchase = LockedPurchase {
+                let mut purchase = LockedPurchase {
                     order,
                     manager,
                     shop: self,

@@ -1,10 +1,10 @@
-//! The critical section: acquire, read, work, write, release, for every item of one order.
+//! A purchase under a lock: lock, read, work, write, unlock, for every item of one order.
 
 use futures_util::future::select_all;
 use tokio::time::{self, Duration, Instant};
 use tracing::Instrument;
 
-use super::{acquire::is_past_deadline, stock_access::StockAccess};
+use super::{acquire::is_past_deadline, contention::Inside, stock_access::StockAccess};
 use crate::{
     history::EventKind,
     lock_free::note_sales,
@@ -16,11 +16,7 @@ use crate::{
     outcome::Violation,
     product::Item,
     shop::locked_purchase::{ItemLock, LockedPurchase},
-    stock::{
-        Stock, WriteOutcome,
-        ledger::Sale,
-        sql::{ReadMode, SqlStock},
-    },
+    stock::{WriteOutcome, ledger::Sale, sql::ReadMode},
 };
 use locklab_locks::{error::BackendError, step::Step};
 
@@ -30,46 +26,48 @@ const FLUSH_BEFORE_WORK: Duration = Duration::from_millis(20);
 /// the lock on its last attempt, at its deadline.
 const ROW_WAIT_MIN: Duration = Duration::from_secs(1);
 
-impl LockedPurchase<'_> {
+/// The locks of an order, from [`LockedPurchase::lock`] until [`LockedPurchase::unlock`].
+pub struct Locks {
+    /// One for each item.
+    pub held: Vec<ItemLock>,
+    granted_at: Instant,
+    /// How long injected faults had paused the purchase by then.
+    paused_before: Duration,
+}
+
+impl<'a> LockedPurchase<'a> {
     /// Executes the order, and records its outcome and progress on the receipt.
     ///
     /// # Cancellation
     /// Dropping the future gives leases that may be held to the release task, which ends them. A
     /// write that has been sent is not recalled.
-    pub async fn sell(mut self) {
-        let started = Instant::now();
-        let acquired = self.acquire_all().await;
-        let granted_at = Instant::now();
-        self.receipt.wait = granted_at - started;
-        let Some(mut held) = acquired else { return };
-        let paused_before = self.order.faults.paused();
-        self.receipt.degraded =
-            held.iter().find_map(|held| held.leased.lease.degraded_reason()).map(str::to_owned);
-        self.receipt.lock_acquired = self.receipt.degraded.is_none();
-        if let Err(failure) = self.run_critical_section(&mut held).await {
+    pub async fn sell(&mut self) {
+        let Some(mut locks) = self.lock().await else { return };
+        if let Err(failure) = self.critical_section(&mut locks.held).await {
             self.receipt.fail(failure);
         }
-        if !matches!(self.receipt.failure, Some(Failure::Backend { .. }))
-            && let Err(crash) = self.order.faults.inject(Step::Release).await
-        {
-            self.receipt.fail(failed_at(Step::Release)(crash));
-        }
-        self.release_all(held).await;
-        self.receipt.hold = granted_at.elapsed();
-        self.receipt.paused = self.order.faults.paused() - paused_before;
+        self.unlock(&mut locks).await;
     }
 
-    /// Reads, works and writes. An expired lease is recorded here, but aborts the purchase only if
-    /// the lock itself detects it: strategies differ in exactly that.
-    async fn run_critical_section(&mut self, held: &mut [ItemLock]) -> Result<(), Failure> {
-        let order = self.order;
-        let Order { items, faults, .. } = order;
-        let _section_guard = self.shop.metrics.presence.enter(order.strategy, items);
-        faults.inject(Step::AfterAcquire).await.map_err(failed_at(Step::AfterAcquire))?;
-        if !self.register_fencing_tokens(held).await? {
-            return Err(Failure::Barred);
-        }
-        let mut access = stock_access(order, self.remaining_wait(), self.stock, self.rows).await?;
+    /// The part of a purchase that the lock protects.
+    pub async fn critical_section(&mut self, held: &mut [ItemLock]) -> Result<(), Failure> {
+        let _inside = self.enter(held).await?;
+        let Some(access) = self.read().await? else { return Ok(()) };
+        self.work(held).await?;
+        self.write(access, held).await
+    }
+
+    /// Acquires the lock of every item. If that fails, the receipt says why.
+    pub async fn lock(&mut self) -> Option<Locks> {
+        let started = Instant::now();
+        let acquired = self.acquire_all().await;
+        self.end_wait(started, acquired)
+    }
+
+    /// Reads the stock of every item into the receipt. Returns `None` if an item is sold out.
+    pub async fn read(&mut self) -> Result<Option<StockAccess<'a>>, Failure> {
+        let Order { items, faults, .. } = self.order;
+        let mut access = self.stock_access().await?;
         faults.inject(Step::Read).await.map_err(failed_at(Step::Read))?;
         let mut is_sold_out = false;
         for (item, Item { product, quantity }) in items.iter().enumerate() {
@@ -88,28 +86,95 @@ impl LockedPurchase<'_> {
         if is_sold_out {
             self.receipt.sold_out();
             access.close().await;
-            return Ok(());
+            return Ok(None);
         }
+        Ok(Some(access))
+    }
+
+    /// Simulates the work between the read and the write, such as a payment.
+    pub async fn work(&mut self, held: &[ItemLock]) -> Result<(), Failure> {
+        let Order { delay, faults, .. } = self.order;
         faults.inject(Step::Work).await.map_err(failed_at(Step::Work))?;
-        let is_complete = self.work(held).instrument(span::work()).await;
+        if faults.longest_pause().max(*delay) >= FLUSH_BEFORE_WORK {
+            self.recorder.flush();
+        }
+        self.sleep_unless_lost(held).instrument(span::work()).await;
+        Ok(())
+    }
+
+    /// Writes the new stock. An expired lease is recorded here, but aborts the purchase only if the
+    /// lock itself detects it: strategies differ in exactly that.
+    pub async fn write(
+        &mut self,
+        access: StockAccess<'_>,
+        held: &mut [ItemLock],
+    ) -> Result<(), Failure> {
+        let faults = &self.order.faults;
         faults.inject(Step::BeforeWrite).await.map_err(failed_at(Step::BeforeWrite))?;
         if is_past_deadline(held) {
             self.violate(Violation::Write);
         }
-        if !is_complete || !confirm_all_held(held).await {
+        if !confirm_all_held(held).await {
             access.close().await;
             return Err(Failure::Lost);
         }
         let since_ns = self.recorder.now();
-        let written = self.write(access, held).instrument(span::write());
+        let written = self.send_sales(access, held).instrument(span::write());
         let written = written.await.map_err(failed_at(Step::Write))?;
-        self.receipt.settle(written, order);
+        self.receipt.settle(written, self.order);
         note_sales(self.receipt, self.recorder, since_ns);
         faults.inject(Step::AfterWrite).await.map_err(failed_at(Step::AfterWrite))?;
         if is_past_deadline(held) {
             self.violate(Violation::Write);
         }
         Ok(())
+    }
+
+    /// Releases the locks. A purchase that has crashed leaves them to expire.
+    pub async fn unlock(&mut self, locks: &mut Locks) {
+        if !matches!(self.receipt.failure, Some(Failure::Backend { .. }))
+            && let Err(crash) = self.order.faults.inject(Step::Release).await
+        {
+            self.receipt.fail(failed_at(Step::Release)(crash));
+        }
+        self.release_all(std::mem::take(&mut locks.held)).await;
+        self.receipt.hold = locks.granted_at.elapsed();
+        self.receipt.paused += self.order.faults.paused() - locks.paused_before;
+    }
+
+    /// Records on the receipt how the wait for the locks ended.
+    pub fn end_wait(&mut self, started: Instant, acquired: Option<Vec<ItemLock>>) -> Option<Locks> {
+        let granted_at = Instant::now();
+        self.receipt.wait = granted_at - started;
+        let held = acquired?;
+        self.receipt.degraded =
+            held.iter().find_map(|held| held.leased.lease.degraded_reason()).map(str::to_owned);
+        self.receipt.lock_acquired = self.receipt.degraded.is_none();
+        Some(Locks { held, granted_at, paused_before: self.order.faults.paused() })
+    }
+
+    /// Enters the critical section: counts the purchase as inside it until the guard is dropped,
+    /// and gives the store the fencing tokens of `held`.
+    pub async fn enter(&mut self, held: &[ItemLock]) -> Result<Inside<'a>, Failure> {
+        let Order { strategy, items, faults, .. } = self.order;
+        let inside = self.shop.metrics.presence.enter(*strategy, items);
+        faults.inject(Step::AfterAcquire).await.map_err(failed_at(Step::AfterAcquire))?;
+        self.register_fencing_tokens(held).await?;
+        Ok(inside)
+    }
+
+    /// Chooses how the order reads and writes: with plain commands, or with locked rows.
+    async fn stock_access(&self) -> Result<StockAccess<'a>, Failure> {
+        let Order { strategy, faults, .. } = self.order;
+        let Some(rows) = self.rows.filter(|_| strategy.row().locks_rows()) else {
+            return Ok(StockAccess::Plain(self.stock));
+        };
+        faults.inject(Step::LockRow).await.map_err(failed_at(Step::LockRow))?;
+        let is_locked = !faults.skip(Step::LockRow);
+        let read_mode = if is_locked { ReadMode::ForUpdate } else { ReadMode::Plain };
+        StockAccess::begin_transaction(rows, Instant::now() + self.remaining_wait(), read_mode)
+            .await
+            .map_err(failed_at(Step::LockRow))
     }
 
     /// What is left of the wait timeout after waiting for the lock.
@@ -124,9 +189,9 @@ impl LockedPurchase<'_> {
     }
 
     /// Makes the store reject all holders with older fencing tokens. This happens before the stock
-    /// is read, so that no older holder can change what was read. False if the store already
+    /// is read, so that no older holder can change what was read. Fails if the store already
     /// rejects this holder.
-    async fn register_fencing_tokens(&mut self, held: &[ItemLock]) -> Result<bool, Failure> {
+    async fn register_fencing_tokens(&mut self, held: &[ItemLock]) -> Result<(), Failure> {
         let Order { items, faults, .. } = self.order;
         for (item, held) in held.iter().enumerate() {
             let Some(token) = held.leased.lease.fencing_token() else { continue };
@@ -142,20 +207,17 @@ impl LockedPurchase<'_> {
             let is_accepted =
                 self.stock.raise_bar_as(self.order.strategy, product, generation, token).await;
             if !faults.reply(Step::RaiseBar, is_accepted).map_err(failed_at(Step::RaiseBar))? {
-                return Ok(false);
+                return Err(Failure::Barred);
             }
         }
-        Ok(true)
+        Ok(())
     }
 
-    /// Does the work, and returns whether it was finished: it is cancelled when a renewed lease is
-    /// lost. If a lease that is not renewed expires, that is recorded, and the work continues.
-    async fn work(&mut self, held: &[ItemLock]) -> bool {
-        if self.order.delay.max(self.order.faults.longest_pause()) >= FLUSH_BEFORE_WORK {
-            self.recorder.flush();
-        }
+    /// Sleeps for the order's delay, or until a renewed lease is lost. If a lease that is not
+    /// renewed expires, that is recorded, and the sleep continues.
+    async fn sleep_unless_lost(&mut self, held: &[ItemLock]) {
         if self.order.delay.is_zero() {
-            return true;
+            return;
         }
         let started = Instant::now();
         let work = Receipt::work(self.order.delay);
@@ -170,24 +232,23 @@ impl LockedPurchase<'_> {
         let expiry = held.iter().filter_map(|held| held.leased.lease.fixed_deadline()).min();
         tokio::pin!(work, lost);
         let mut watches_expiry = expiry.is_some();
-        let is_complete = loop {
+        loop {
             tokio::select! {
                 biased;
-                () = &mut work => break true,
-                () = &mut lost => break false,
+                () = &mut work => break,
+                () = &mut lost => break,
                 () = time::sleep_until(expiry.unwrap_or(started)), if watches_expiry => {
                     watches_expiry = false;
                     self.violate(Violation::Work);
                 }
             }
-        };
+        }
         self.receipt.work = started.elapsed();
-        is_complete
     }
 
-    /// Writes the sales. The leases are marked while the write is in flight, so that a lost reply
+    /// Sends the sales. The leases are marked while the write is in flight, so that a lost reply
     /// does not let the next holder in early.
-    async fn write(
+    async fn send_sales(
         &self,
         access: StockAccess<'_>,
         held: &mut [ItemLock],
@@ -209,7 +270,7 @@ impl LockedPurchase<'_> {
             let quantity = *quantity;
             // The stock of every item was read by now.
             let read = line.stock_before.unwrap_or_default();
-            let fencing_token = held.leased.lease.fencing_token();
+            let fencing_token = line.fencing_token;
             sales.push(Sale { product, generation, read, quantity, fencing_token });
         }
         let written = access.write(self.order.strategy, id, &sales, key.as_ref()).await;
@@ -221,25 +282,6 @@ impl LockedPurchase<'_> {
         }
         written
     }
-}
-
-/// Chooses how the order reads and writes: plainly, or with locked rows, for which it waits for up
-/// to `wait`.
-async fn stock_access<'a>(
-    order: &Order,
-    wait: Duration,
-    stock: &'a dyn Stock,
-    sql_stock: Option<&SqlStock>,
-) -> Result<StockAccess<'a>, Failure> {
-    let Some(sql_stock) = sql_stock.filter(|_| order.strategy.row().locks_rows()) else {
-        return Ok(StockAccess::Plain(stock));
-    };
-    order.faults.inject(Step::LockRow).await.map_err(failed_at(Step::LockRow))?;
-    let is_locked = !order.faults.skip(Step::LockRow);
-    let read_mode = if is_locked { ReadMode::ForUpdate } else { ReadMode::Plain };
-    StockAccess::begin_transaction(sql_stock, Instant::now() + wait, read_mode)
-        .await
-        .map_err(failed_at(Step::LockRow))
 }
 
 /// Whether all locks are still held, as far as can be known.
