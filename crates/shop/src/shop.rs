@@ -15,6 +15,7 @@ mod lock_scope;
 mod locked_purchase;
 pub mod metrics;
 pub mod recent_products;
+mod release;
 pub mod reset;
 mod revoke;
 mod stock_access;

@@ -1,7 +1,6 @@
-//! Lease acquisition and release for an order: it contends for each lock or waits in a FIFO queue,
-//! and afterwards releases the lease or hands it over to the next waiter.
+//! Lease acquisition for an order: it contends for each lock, or waits in a FIFO queue.
 
-use std::{pin::pin, sync::Arc};
+use std::pin::pin;
 
 use parking_lot::Mutex;
 use rand::RngExt;
@@ -9,19 +8,15 @@ use tokio::time::{self, Duration, Instant};
 use tracing::{Instrument, Span};
 
 use super::{
-    fifo::{HAND_OVERS_MAX, LeaseRequirements, LockTurn, TransferableLease},
+    fifo::{LeaseRequirements, LockTurn, TransferableLease},
     lock_scope,
     locked_purchase::LockedPurchase,
 };
 use crate::{
-    history::{
-        EventKind,
-        lease::{HANDED_OVER, UNKNOWN},
-    },
     lock_free::note_grant,
     order::{
         Order,
-        receipt::{Failure, Receipt, failed_at},
+        receipt::{Failure, failed_at},
         span,
     },
     outcome::{Outcome, Violation},
@@ -31,16 +26,40 @@ use crate::{
 };
 use locklab_locks::{
     error::BackendError,
-    lease::{Acquired, release::OrphanCause},
-    lock::{Group, ReleaseOutcome, Votes},
+    lease::{Acquired, Lease},
+    lock::{Group, Votes},
+    name::Name,
     step::Step,
-    wait::{RetryOptions, RetryOutcome, RetryPolicy, Waitable, fifo::FifoPermit},
+    wait::{RetryOptions, RetryOutcome, RetryPolicy},
 };
 
-/// The longest time that a lock is left free for a request on another instance.
-const YIELD_MAX: Duration = Duration::from_millis(100);
-/// How often to poll whether the lock has been acquired.
-const YIELD_STEP: Duration = Duration::from_millis(2);
+/// A lease that an order has just received.
+pub struct NewLease {
+    pub leased: TransferableLease,
+    /// When the order requested it, or took it over from the previous holder.
+    pub requested_at: Instant,
+}
+
+/// How all attempts to acquire one lock ended. `Ok(None)` means that the lock was busy.
+type Acquisition = RetryOutcome<NewLease, Failure>;
+
+/// The result of waiting in this process's FIFO queue.
+#[derive(Default)]
+struct FifoWait {
+    /// The head of the queue, if the request has reached it.
+    turn: Option<LockTurn>,
+    /// Set if the wait has ended the acquisition, with a handover or a timeout.
+    acquisition: Option<Acquisition>,
+}
+
+/// What the lock service said about the last attempt, apart from granting it or not.
+#[derive(Default)]
+struct LastAttempt {
+    /// How the nodes of a quorum lock voted.
+    votes: Option<Votes>,
+    /// Why the attempt failed, if the cause was not another holder.
+    contention: Option<BackendError>,
+}
 
 impl LockedPurchase<'_> {
     /// Acquires the lock of every item, in turn, within the order's wait timeout. If one lock is
@@ -104,7 +123,7 @@ impl LockedPurchase<'_> {
     }
 
     /// Whether this order is a cart whose locks share one database session.
-    fn shares_session(&self) -> bool {
+    pub fn shares_session(&self) -> bool {
         self.order.items.len() > 1 && self.manager.lock().shares_sessions()
     }
 
@@ -133,84 +152,57 @@ impl LockedPurchase<'_> {
         until: Instant,
         group: Option<&Group>,
     ) -> Option<ItemLock> {
-        let Self { order, metrics, shop, .. } = *self;
-        let retry_options = &order.patience;
+        let Self { order, shop, .. } = *self;
+        let product = &order.items[item].product;
         let started = Instant::now();
-        let waiter_guard = shop.metrics.presence.wait(order.strategy, &order.items[item].product);
-        let mut turn = None;
-        let mut busy_failure = None;
-        let mut outcome = RetryOutcome { result: Ok(None), retries: 0 };
+        let waiter_guard = shop.metrics.presence.wait(order.strategy, product);
+        let FifoWait { turn, acquisition } = match self.uses_fifo(group) {
+            true => self.wait_in_fifo(item, until).await,
+            false => FifoWait::default(),
+        };
+        let acquisition = match acquisition {
+            Some(acquisition) => acquisition,
+            None => self.contend(item, product, until, group).await,
+        };
+        let lease = self.conclude(acquisition, started)?;
+        waiter_guard.granted();
+        Some(self.register(item, lease, turn))
+    }
+
+    fn uses_fifo(&self, group: Option<&Group>) -> bool {
         // A cart that has a session must not wait behind a request that still needs one.
         let has_session = group.is_some_and(|group| group.held.is_some());
-        let is_fifo = retry_options.policy == RetryPolicy::Fifo
-            && order.strategy.row().has_lock()
-            && !has_session;
-        if is_fifo {
-            turn = self.turn(item, until).await;
-            let handed_over = turn.as_mut().and_then(FifoPermit::take);
-            let live = handed_over.filter(|leased| !leased.lease.is_past_deadline());
-            outcome.result = Ok(live.map(|mut leased| {
-                leased.hand_overs += 1;
-                (leased, Instant::now())
-            }));
-        }
-        let lock = self.manager.lock();
-        let has_timed_out = is_fifo && turn.is_none() && !retry_options.gone.is_cancelled();
-        if has_timed_out
-            && !lock.is_dispensable()
-            && let Err(error) = lock.time_left(&order.items[item].product).await
-            && error.is_outage()
-        {
-            // If the lock service does not respond, the wait was not caused by contention.
-            outcome.result = Err(failed_at(Step::Acquire)(error));
-        }
-        if matches!(outcome.result, Ok(None)) && turn.is_some() == is_fifo {
-            let wait = until.saturating_duration_since(Instant::now());
-            let retry_options = RetryOptions { wait, ..retry_options.clone() };
-            let last_attempt = Mutex::default();
-            outcome = self.acquire_with_retry(item, group, &retry_options, &last_attempt).await;
-            (self.receipt.votes, busy_failure) = last_attempt.into_inner();
-        }
-        self.receipt.retries += outcome.retries;
-        let (grant, attempt_result) = match outcome.result {
-            Ok(Some(grant)) => {
-                waiter_guard.granted();
-                (Some(grant), Attempted::Acquired)
-            }
-            Ok(None) => {
-                (self.receipt.outcome, self.receipt.failure) = (Outcome::Busy, busy_failure);
-                (None, Attempted::Contended)
-            }
-            Err(failure) => {
-                let attempt_result = match &failure {
-                    Failure::Backend { error, .. } => Attempted::of_error(error),
-                    _ => Attempted::Error,
-                };
-                self.receipt.fail(failure);
-                (None, attempt_result)
-            }
+        self.order.patience.policy == RetryPolicy::Fifo
+            && self.order.strategy.row().has_lock()
+            && !has_session
+    }
+
+    /// Waits for the head of the FIFO queue, and takes over the previous holder's lease if that
+    /// holder has left it.
+    async fn wait_in_fifo(&self, item: usize, until: Instant) -> FifoWait {
+        let Some(mut turn) = self.turn(item, until).await else {
+            let result = self.check_for_outage(item).await.map(|()| None);
+            return FifoWait { turn: None, acquisition: Some(Acquisition { result, retries: 0 }) };
         };
-        metrics.acquisitions[attempt_result].increment(1);
-        let waited = started.elapsed();
-        metrics.wait[attempt_result].record(waited);
-        if order.strategy.row().has_lock() {
-            shop.metrics.record_wait(retry_options.policy, attempt_result, waited);
+        let handed_over = turn.take().filter(|leased| !leased.lease.is_past_deadline());
+        let acquisition = handed_over.map(|mut leased| {
+            leased.hand_overs += 1;
+            let lease = NewLease { leased, requested_at: Instant::now() };
+            Acquisition { result: Ok(Some(lease)), retries: 0 }
+        });
+        FifoWait { turn: Some(turn), acquisition }
+    }
+
+    /// Fails if the lock service does not respond: then contention did not cause the timeout.
+    async fn check_for_outage(&self, item: usize) -> Result<(), Failure> {
+        let lock = self.manager.lock();
+        if self.order.patience.gone.is_cancelled() || lock.is_dispensable() {
+            return Ok(());
         }
-        metrics.retries[retry_options.policy].record(f64::from(outcome.retries));
-        Span::current().record("retries", i64::from(outcome.retries));
-        let (leased, sent_at) = grant?;
-        self.recorder.learn(item, &leased.generation);
-        let sent_ns = self.recorder.ns(sent_at);
-        note_grant(self.recorder, item, &leased.lease, sent_ns);
-        let product = &order.items[item].product;
-        let token = leased.lease.token();
-        let owner_guard = self.shop.recorder.lease_owners().enter(
-            order.strategy,
-            product,
-            token,
-            Some(&order.id),
-        );
-        Some(ItemLock { leased, turn, owner_guard })
+        match lock.time_left(&self.order.items[item].product).await {
+            Err(error) if error.is_outage() => Err(failed_at(Step::Acquire)(error)),
+            _ => Ok(()),
+        }
     }
 
     /// Waits in the FIFO queue until this request may compete for the lock. `None`: timed out.
@@ -227,168 +219,134 @@ impl LockedPurchase<'_> {
         self.shop.lines.turn(key, requirements, until, &retry_options.gone).await
     }
 
-    /// Competes for the lock at the lock service. Returns the lease, and when it was requested.
-    ///
-    /// `last_attempt` receives what the last attempt found, if the lock service can tell: the votes
-    /// of its nodes, and what kept it busy if that was not the lock itself.
-    async fn acquire_with_retry(
-        &self,
+    /// Competes for the lock `name` at the lock service, with the order's retry policy.
+    pub async fn contend(
+        &mut self,
         item: usize,
+        name: &Name,
+        until: Instant,
         group: Option<&Group>,
-        retry_options: &RetryOptions,
-        last_attempt: &Mutex<(Option<Votes>, Option<Failure>)>,
-    ) -> RetryOutcome<(TransferableLease, Instant), Failure> {
+    ) -> Acquisition {
         let Self { order, manager, stock, metrics, .. } = *self;
         let product = &order.items[item].product;
-        let options = order.lease_options();
-        let options = &options;
+        let wait = until.saturating_duration_since(Instant::now());
+        let retry_options = RetryOptions { wait, ..order.patience.clone() };
+        let options = &order.lease_options();
+        let last_attempt = &Mutex::new(LastAttempt::default());
         let attempt = |limit| async move {
             // Read before the lease is requested, at each attempt: see `Generation`.
-            let generation = match stock.generation(product).await {
-                // A reset is under way, and is about to free the lock for everybody.
-                Ok(Some(generation)) if generation.is_closed() => return Err(Failure::Reset),
-                Ok(Some(generation)) => generation,
-                Ok(None) => return Err(Failure::Absent(product.clone())),
-                Err(error) => return Err(failed_at(Step::Read)(error)),
-            };
-            let sent_at = Instant::now();
+            let generation = open_generation(product, stock.generation(product).await)?;
+            let requested_at = Instant::now();
             let scoped = lock_scope::scoped(manager, order.strategy, generation.lineage());
             let manager = scoped.as_deref().unwrap_or(manager);
-            let acquired = manager.attempt_in(product, options, group, limit).await;
+            let acquired = manager.attempt_in(name, options, group, limit).await;
             metrics.attempts[attempt_outcome(&acquired)].increment(1);
-            match acquired {
-                Ok(Acquired::Lease(lease)) => {
-                    *last_attempt.lock() = (lease.votes(), None);
-                    let granted = Instant::now();
-                    let leased = TransferableLease { generation, lease, granted, hand_overs: 0 };
-                    Ok(Some((leased, sent_at)))
-                }
-                Ok(Acquired::Outvoted { votes: node_votes, .. }) => {
-                    *last_attempt.lock() = (Some(node_votes), None);
-                    Ok(None)
-                }
-                // Not for a cart, where a failure would rule out the retry of all its locks.
-                Ok(Acquired::Late) if order.items.len() == 1 => {
-                    let backend = order.strategy.row().backend.into();
-                    let cause = "the lease expired before it was granted. Send a longer ttl".into();
-                    let error = BackendError::Contended { backend, cause };
-                    *last_attempt.lock() = (None, Some(failed_at(Step::Acquire)(error)));
-                    Ok(None)
-                }
-                Ok(Acquired::Busy | Acquired::Late) => {
-                    *last_attempt.lock() = (None, None);
-                    Ok(None)
-                }
-                Err(error @ BackendError::Contended { .. }) => {
-                    *last_attempt.lock() = (None, Some(failed_at(Step::Acquire)(error)));
-                    Ok(None)
-                }
-                Err(error) => Err(failed_at(Step::Acquire)(error)),
-            }
+            let lease = last_attempt.lock().update(order, acquired)?;
+            Ok(lease.map(|lease| NewLease::new(lease, generation, requested_at)))
         };
-        manager.retry_until_acquired(product, retry_options, attempt).await
+        let mut acquisition = manager.retry_until_acquired(name, &retry_options, attempt).await;
+        let LastAttempt { votes, contention } = std::mem::take(&mut *last_attempt.lock());
+        self.receipt.votes = votes;
+        if let (Ok(None), Some(error)) = (&acquisition.result, contention) {
+            acquisition.result = Err(failed_at(Step::Acquire)(error));
+        }
+        acquisition
     }
 
-    /// Ends all leases in reverse order: hands each over to the next waiter, or releases it.
-    pub async fn release_all(&mut self, held: Vec<ItemLock>) {
-        let has_crashed = self.receipt.has_crashed();
-        for (item, ItemLock { leased, turn, owner_guard }) in held.into_iter().enumerate().rev() {
-            let is_expired = leased.lease.is_past_deadline();
-            self.receipt.renewals += leased.lease.renewals();
-            let strategy = self.order.strategy;
-            let product = &self.order.items[item].product;
-            if has_crashed {
-                leased.lease.crash();
-                continue;
-            }
-            if self.receipt.outcome == Outcome::Unavailable {
-                // The backend has just failed, so the request leaves the lease to the release task.
-                let mut lease = leased.lease;
-                let since_ns = self.recorder.now();
-                lease.release_in_background(OrphanCause::BackendDown);
-                let how = UNKNOWN.to_owned();
-                self.recorder.note(item, EventKind::Released { since_ns, until_ns: None, how });
-                continue;
-            }
-            if is_expired {
-                self.violate(Violation::Release);
-            }
-            if !leased.lease.excludes_nobody() {
-                self.shop.metrics.presence.free(strategy, product);
-            }
-            let may_hand_over = turn.is_some()
-                && self.may_hand_over()
-                && self.is_current_generation(item, &leased).await
-                && !owner_guard.was_forced();
-            let ttl = leased.lease.fixed_deadline().map(|_| leased.lease.ttl());
-            let now = Instant::now();
-            let since = owner_guard.since;
-            let age = now - leased.granted;
-            let since_ns = self.recorder.ns(now);
-            let until_ns = leased.lease.deadline().map(|deadline| self.recorder.ns(deadline));
-            let (leased, turn) = match turn {
-                Some(turn) if may_hand_over => match turn.hand_over(leased) {
-                    Ok(()) => {
-                        owner_guard.end();
-                        self.metrics.hand_overs.increment(1);
-                        self.metrics.hold.record(since.elapsed());
-                        let how = HANDED_OVER.to_owned();
-                        self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
-                        continue;
-                    }
-                    Err((turn, leased)) => (leased, Some(turn)),
-                },
-                turn => (leased, turn),
-            };
-            // If the lock service has a queue, other instances' waiters are ahead of our next
-            // waiter anyway.
-            let is_hand_over_limit =
-                leased.hand_overs >= HAND_OVERS_MAX && !self.manager.lock().has_queue();
-            let released = pin!(leased.lease.release());
-            let release = released.instrument(span::release(product)).await;
-            if release != ReleaseOutcome::Unknown {
-                owner_guard.end();
-            }
-            if let Some(turn) = turn {
-                // The turn is passed on only after the release: before, the next waiter would find
-                // the lock taken.
-                let lock = Arc::clone(self.manager.lock());
-                let product = product.clone();
-                tokio::spawn(async move {
-                    if is_hand_over_limit {
-                        yield_to_others(&*lock, &product).await;
-                    }
-                    drop(turn);
-                });
-            }
-            self.metrics.releases[release].increment(1);
-            self.metrics.hold.record(since.elapsed());
-            if let Some(ttl) = ttl {
-                self.metrics.hold_ttl_ratio.record(age.as_secs_f64() / ttl.as_secs_f64());
-            }
-            let how = <&str>::from(release).to_owned();
-            self.recorder.note(item, EventKind::Released { since_ns, until_ns, how });
+    /// Records an acquisition in the metrics and on the receipt, and returns its lease.
+    pub fn conclude(&mut self, acquisition: Acquisition, started: Instant) -> Option<NewLease> {
+        self.record_metrics(&acquisition, started.elapsed());
+        self.receipt.retries += acquisition.retries;
+        match acquisition.result {
+            Ok(Some(lease)) => return Some(lease),
+            Ok(None) => self.receipt.outcome = Outcome::Busy,
+            Err(failure) => self.receipt.fail(failure),
+        }
+        None
+    }
+
+    fn record_metrics(&self, acquisition: &Acquisition, waited: Duration) {
+        let result = match &acquisition.result {
+            Ok(Some(_)) => Attempted::Acquired,
+            Ok(None) => Attempted::Contended,
+            Err(Failure::Backend { error, .. }) => Attempted::of_error(error),
+            Err(_) => Attempted::Error,
+        };
+        let policy = self.order.patience.policy;
+        self.metrics.acquisitions[result].increment(1);
+        self.metrics.wait[result].record(waited);
+        if self.order.strategy.row().has_lock() {
+            self.shop.metrics.record_wait(policy, result, waited);
+        }
+        self.metrics.retries[policy].record(f64::from(acquisition.retries));
+        Span::current().record("retries", i64::from(acquisition.retries));
+    }
+
+    /// Records the order as the owner of a lease, for the history and for `/locks`.
+    pub fn register(&mut self, item: usize, lease: NewLease, turn: Option<LockTurn>) -> ItemLock {
+        let Order { id, items, strategy, .. } = self.order;
+        let NewLease { leased, requested_at } = lease;
+        self.recorder.learn(item, &leased.generation);
+        let requested_ns = self.recorder.ns(requested_at);
+        note_grant(self.recorder, item, &leased.lease, requested_ns);
+        let owners = self.shop.recorder.lease_owners();
+        let token = leased.lease.token();
+        let owner_guard = owners.enter(*strategy, &items[item].product, token, Some(id));
+        ItemLock { leased, turn, owner_guard }
+    }
+}
+
+impl NewLease {
+    /// A lease that was granted just now.
+    pub fn new(lease: Box<Lease>, generation: Generation, requested_at: Instant) -> Self {
+        let granted = Instant::now();
+        Self {
+            leased: TransferableLease { generation, lease, granted, hand_overs: 0 },
+            requested_at,
         }
     }
+}
 
-    /// Whether the next waiter can use the leases as if they were new: every command under them was
-    /// answered, and none has expired or belongs to another order.
-    fn may_hand_over(&self) -> bool {
-        let Receipt { outcome, repeated, violation, degraded, .. } = &*self.receipt;
-        let is_clean = matches!(outcome, Outcome::Sold | Outcome::SoldOut) && !repeated;
-        let is_lease_intact = violation.is_none() && degraded.is_none();
-        is_clean && is_lease_intact && !self.order.needs_own_leases() && !self.shares_session()
+impl LastAttempt {
+    /// Takes the reply to an attempt, and returns its lease. After `Ok(None)`, the order may retry.
+    fn update(
+        &mut self,
+        order: &Order,
+        acquired: Result<Acquired, BackendError>,
+    ) -> Result<Option<Box<Lease>>, Failure> {
+        *self = match acquired {
+            Ok(Acquired::Lease(lease)) => {
+                *self = Self { votes: lease.votes(), contention: None };
+                return Ok(Some(lease));
+            }
+            Ok(Acquired::Outvoted { votes, .. }) => Self { votes: Some(votes), contention: None },
+            // Not for a cart, where a failure would rule out the retry of all its locks.
+            Ok(Acquired::Late) if order.items.len() == 1 => {
+                let backend = order.strategy.row().backend.into();
+                let cause = "the lease expired before it was granted. Send a longer ttl".into();
+                Self { votes: None, contention: Some(BackendError::Contended { backend, cause }) }
+            }
+            Ok(Acquired::Busy | Acquired::Late) => Self::default(),
+            Err(error @ BackendError::Contended { .. }) => {
+                Self { votes: None, contention: Some(error) }
+            }
+            Err(error) => return Err(failed_at(Step::Acquire)(error)),
+        };
+        Ok(None)
     }
+}
 
-    /// Whether the product was not reset since the lease was requested. Otherwise the next waiter,
-    /// which may have come after the reset, could sell nothing under it. A sale has just shown
-    /// this. Where no unit was left, the store is not queried: the whole queue would wait for the
-    /// replies.
-    async fn is_current_generation(&self, item: usize, leased: &TransferableLease) -> bool {
-        let is_same = |now: Option<Generation>| now.as_ref() == Some(&leased.generation);
-        self.receipt.outcome == Outcome::Sold
-            || self.receipt.lines[item].stock_before <= Some(0)
-            || self.stock.generation(&self.order.items[item].product).await.is_ok_and(is_same)
+/// The generation in the store's reply. Fails unless the product is on sale.
+pub fn open_generation(
+    product: &Product,
+    reply: Result<Option<Generation>, BackendError>,
+) -> Result<Generation, Failure> {
+    match reply {
+        // A reset is in progress, and is about to free the lock.
+        Ok(Some(generation)) if generation.is_closed() => Err(Failure::Reset),
+        Ok(Some(generation)) => Ok(generation),
+        Ok(None) => Err(Failure::Absent(product.clone())),
+        Err(error) => Err(failed_at(Step::Read)(error)),
     }
 }
 
@@ -403,20 +361,6 @@ pub fn is_past_deadline(held: &[ItemLock]) -> bool {
     held.iter().any(|held| held.leased.lease.is_past_deadline())
 }
 
-/// If requests on other instances wait for the lock, leaves it free until one of them has it, for
-/// [`YIELD_MAX`] at most. Otherwise the next request on this instance would take the lock before
-/// the others learn that it is free.
-async fn yield_to_others(lock: &dyn Waitable, product: &Product) {
-    let deadline = Instant::now() + YIELD_MAX;
-    let mut has_waiters = lock.waiters(product).await.is_ok_and(|waiters| waiters > 0);
-    while has_waiters && Instant::now() < deadline {
-        time::sleep(YIELD_STEP).await;
-        // Resolves when the lock is held, or the lock service cannot tell.
-        has_waiters =
-            lock.time_left(product).await.is_ok_and(|remaining| remaining == Some(Duration::ZERO));
-    }
-}
-
 fn attempt_outcome(acquired: &Result<Acquired, BackendError>) -> Attempted {
     match acquired {
         Ok(Acquired::Lease(lease)) if lease.degraded_reason().is_some() => Attempted::Error,
@@ -427,6 +371,3 @@ fn attempt_outcome(acquired: &Result<Acquired, BackendError>) -> Attempted {
         Err(error) => Attempted::of_error(error),
     }
 }
-
-#[cfg(test)]
-mod tests;

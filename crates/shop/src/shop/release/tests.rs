@@ -3,6 +3,7 @@
 use async_trait::async_trait;
 
 use super::*;
+use locklab_locks::error::BackendError;
 
 /// A lock that is free until a request on another instance takes it.
 struct ReleasedLock {
