@@ -49,7 +49,7 @@ const MUTATIONS: [Row; 20] = [
     ("a claim that may hold the lock is left alone", Safe, &[Unheard],
      treated(LockBug::LeavesClaims)),
     ("a write does not look whether there was a reset", Safe, &[Resets],
-     script("if generation == '' or generation ~= ARGV[arg] then return {'reset'} end", "")),
+     script("ledger.generation == '' or ledger.generation ~= item.generation", "false")),
     ("a renewal takes the lock from others", Watchdog, &[Resets],
      script("if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end",
             "redis.call('SET', KEYS[1], ARGV[1])")),
@@ -61,7 +61,7 @@ const MUTATIONS: [Row; 20] = [
     ("the store refuses the newest fencing token", Fenced, &[],
      script("tonumber(token) < tonumber(bar)", "tonumber(token) <= tonumber(bar)")),
     ("an older fencing token lowers the bar", Fenced, &[Pauses],
-     script("if is_stale(ARGV[1], ledger.bar) then return 0 end", "")),
+     script("if is_stale(token, ledger.bar) then return 0 end", "")),
     ("fencing tokens do not grow", Fenced, &[Pauses], script("redis.call('INCR', KEYS[2])", "1")),
     ("a vote does not look whether there was another", Redlock, &[], script("'NX', ", "")),
     ("a node forgets whatever it has voted for", Redlock, &[Network],
@@ -72,9 +72,9 @@ const MUTATIONS: [Row; 20] = [
     ("nothing is watched between read and write", Optimistic, &[],
      sent(Slip::Word("WATCH", "WATCH", "UNWATCH"))),
     ("the stock may fall below zero", Atomic, &[],
-     script("tonumber(found) < tonumber(ARGV[i])", "false")),
+     script("tonumber(found) < tonumber(item.quantity)", "false")),
     ("the answer to a sale is not kept", Queue, &[Network],
-     script("redis.call('SET', kept, ARGV[4 * items + 1], 'PX', ARGV[4 * items + 2])", "")),
+     script("redis.call('SET', result_key, result, 'PX', result_ttl_ms)", "")),
 ];
 
 /// Plays a mistake, and says under which seed it was noticed.

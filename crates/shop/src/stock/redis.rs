@@ -3,7 +3,7 @@
 //! - `inventory:{product}` is the stock, a plain number.
 //! - `ledger:{product}` is a hash. `initial` and `sold` count units. `generation` changes with
 //!   every reset, and is empty during one. `lost:{strategy}` counts units that lost updates have
-//!   put back, and that are not oversold yet. `redis/fencing.rs` lists the fields for tokens.
+//!   put back, and that are not oversold yet. `fencing.lua` lists the fields for tokens.
 //! - `history:{product}` is a list of records, and `recorded:{product}` counts them. The count is
 //!   not in the ledger, because a client that watches the ledger would mistake a new record for a
 //!   sale.
@@ -12,10 +12,8 @@
 //! In a cluster, the product is in braces, so that one script can use all of its keys. `histories`
 //! may be at another node there, and has the names of the products instead.
 
-mod fencing;
 mod histories;
 mod idempotency;
-mod idempotency_scripts;
 mod reply;
 mod scripts;
 

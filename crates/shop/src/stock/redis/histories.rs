@@ -89,7 +89,7 @@ impl RedisStock {
         loop {
             let mut pipe = redis::pipe();
             // Loaded each time: a pipeline cannot be retried after NOSCRIPT.
-            pipe.cmd("SCRIPT").arg("LOAD").arg(scripts::READ_CODE).ignore();
+            pipe.cmd("SCRIPT").arg("LOAD").arg(scripts::READ_CODE.as_str()).ignore();
             let read = pipe.cmd("EVALSHA").arg(scripts::READ.get_hash()).arg(4);
             read.arg(self.stock(product)).arg(self.ledger(product));
             read.arg(self.history(product)).arg(self.recorded(product)).arg(next).arg(PAGE_SIZE);
@@ -125,7 +125,7 @@ impl RedisStock {
         let all = self.with_slots(each);
         let mut pipe = redis::pipe();
         // Loaded each time: a pipeline cannot be retried after NOSCRIPT.
-        pipe.cmd("SCRIPT").arg("LOAD").arg(scripts::RECORD_CODE).ignore();
+        pipe.cmd("SCRIPT").arg("LOAD").arg(scripts::RECORD_CODE.as_str()).ignore();
         for batches in all.chunks(PRODUCTS_PER_CALL) {
             pipe.add_command(self.call(batches));
         }

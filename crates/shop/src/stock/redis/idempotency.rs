@@ -4,7 +4,7 @@
 use async_trait::async_trait;
 use tokio::time::Duration;
 
-use super::{RedisStock, idempotency_scripts};
+use super::{RedisStock, scripts};
 use crate::{
     product::Product,
     stock::idempotency::{IdempotencyRecord, IdempotencyState, IdempotencyStore, StoredResult},
@@ -99,7 +99,7 @@ impl IdempotencyStore for RedisStock {
         key: &IdempotencyRecord,
         ttl: Duration,
     ) -> Result<IdempotencyState, BackendError> {
-        let mut begin = ScriptCall::of(&idempotency_scripts::BEGIN, 2);
+        let mut begin = ScriptCall::of(&scripts::BEGIN_ORDER, 2);
         begin.arg(answer_key(&self.redis, key)).arg(self.result_index_key(&key.product));
         begin.arg(in_progress_marker(key)).arg(ttl.as_millis().max(1) as u64);
         begin.arg(key.name.as_str()).arg(ttl_ms(key));
@@ -118,14 +118,14 @@ impl IdempotencyStore for RedisStock {
         key: &IdempotencyRecord,
         answer: StoredResult,
     ) -> Result<StoredResult, BackendError> {
-        let mut conclude = ScriptCall::of(&idempotency_scripts::CONCLUDE, 1);
+        let mut conclude = ScriptCall::of(&scripts::CONCLUDE_ORDER, 1);
         conclude.arg(answer_key(&self.redis, key)).arg(encode(&answer)?).arg(ttl_ms(key));
         let stored: String = self.redis.script(Op::Answer, &conclude).await?;
         decode(&stored)
     }
 
     async fn abandon(&self, key: &IdempotencyRecord) -> Result<(), BackendError> {
-        let mut abandon = ScriptCall::of(&idempotency_scripts::ABANDON, 1);
+        let mut abandon = ScriptCall::of(&scripts::ABANDON_ORDER, 1);
         abandon.arg(answer_key(&self.redis, key)).arg(in_progress_marker(key));
         self.redis.script::<i64>(Op::Answer, &abandon).await.map(|_| ())
     }
