@@ -117,6 +117,7 @@ install-examples:
 install-test-all: install-test install-kubernetes install-check
 	@scripts/k6
 	@scripts/need shellcheck shellcheck
+	@scripts/need luacheck lua-check
 	@scripts/pypi ruff ruff==0.17.5
 	@scripts/pypi mypy mypy==2.4.1
 	@scripts/pypi django_stubs_ext django-stubs==5.2.9
