@@ -25,6 +25,13 @@ impl Name {
         &self.0
     }
 
+    /// The name of a buyer's own lock. No parsed name can equal it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_buyer(number: u8) -> Self {
+        Self(format!("buyer@{number}").into())
+    }
+
     /// This name with a prefix. The result may exceed the length limit.
     pub(crate) fn after(&self, prefix: &Self) -> Self {
         Self(format!("{prefix}{self}").into())

@@ -77,7 +77,8 @@ pub enum EventKind {
     Granted {
         /// When the lock was requested.
         since_ns: u64,
-        /// The first digits of the owner id. A lease that is handed over keeps its id.
+        /// The first digits of the owner id. A lease that is handed over keeps its id. If the
+        /// purchase misused its lock, a `+` and the name of the mistake follow.
         token: String,
         /// The fencing token of the lease, if the lock issues one.
         #[serde(default, skip_serializing_if = "Option::is_none")]
@@ -85,7 +86,8 @@ pub enum EventKind {
         /// When the lease expires unless it is renewed; absent if it never expires.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         until_ns: Option<u64>,
-        /// Whether the lock guarantees mutual exclusion.
+        /// Whether the lock guarantees mutual exclusion. False if the purchase runs without the
+        /// product's lock.
         exclusive: bool,
     },
     /// The stock was read.

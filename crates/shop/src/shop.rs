@@ -14,6 +14,7 @@ pub mod lock_holders;
 mod lock_scope;
 mod locked_purchase;
 pub mod metrics;
+mod mistakes;
 pub mod recent_products;
 mod release;
 pub mod reset;
@@ -198,7 +199,11 @@ impl Shop {
                     receipt: &mut receipt,
                     recorder: &mut recorder,
                 };
-                purchase.sell().await;
+                match order.faults.mistake() {
+                    None => purchase.sell().await,
+                    // Boxed, so that other purchases need no room for it.
+                    Some(mistake) => Box::pin(purchase.sell_with(mistake)).await,
+                }
             }
             StrategyImpl::Absent(reason) => {
                 let backend = order.strategy.row().backend.into();

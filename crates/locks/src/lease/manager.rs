@@ -116,6 +116,15 @@ impl LockManager {
         Self { shared, ..self }
     }
 
+    /// A manager for another lock, with the release queue, metrics and scope of this one.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_lock(&self, lock: Arc<dyn Lock>) -> Self {
+        let Shared { releases, metrics, .. } = &*self.shared;
+        let Self { shared, .. } = Self::new(lock, releases.clone(), Arc::clone(metrics));
+        Self { shared, ..self.clone() }
+    }
+
     /// Creates a manager for `lock` that records no metrics.
     #[must_use]
     pub fn without_metrics(lock: impl Lock + 'static, releases: ReleaseQueue) -> Self {

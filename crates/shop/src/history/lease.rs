@@ -9,7 +9,11 @@ use crate::{
     },
     strategy::{Expected, StrategyId},
 };
+use locklab_locks::mistake::Mistake;
 
+/// In a recorded token, separates the owner id from the name of a mistake. Older versions only
+/// compare tokens, so they still read such a history.
+pub(crate) const MISTAKE_SEPARATOR: char = '+';
 /// The release outcome of a revoked lease.
 pub const FORCED: &str = "forced";
 /// How a lease ended that its holder passed on to the next waiter in the same process.
@@ -122,6 +126,13 @@ fn lease<'a>(traced: &TracedEvent<'a>, rest: &[TracedEvent<'a>]) -> Option<HeldL
 }
 
 impl HeldLease<'_> {
+    /// The mistake that the purchase made when this lease began, if any.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn mistake(&self) -> Option<Mistake> {
+        self.token.split_once(MISTAKE_SEPARATOR)?.1.parse().ok()
+    }
+
     /// Until when the lease was certainly valid, by what the lock service promised. If it does not
     /// expire and its release was not recorded, that is the last read or write under it: a process
     /// that dies may lose the lease before it records how its order ended.

@@ -17,7 +17,7 @@ use tokio::{
 use crate::{
     history::{
         Event, EventKind, Record,
-        lease::UNKNOWN,
+        lease::{MISTAKE_SEPARATOR, UNKNOWN},
         writer::{Message, RecorderTask},
     },
     measure::{clock, proc},
@@ -28,7 +28,9 @@ use crate::{
     stock::{PendingRecord, ledger::Generation},
     strategy::{StrategyId, server::Store},
 };
-use locklab_locks::{lease::suspension::Suspension, metrics::Registry, token::OwnerToken};
+use locklab_locks::{
+    lease::suspension::Suspension, metrics::Registry, mistake::Mistake, token::OwnerToken,
+};
 
 /// How many records may wait to be sent to one store.
 const QUEUE_MAX: usize = 16_384;
@@ -276,6 +278,21 @@ impl OrderRecorder {
                 _ => {}
             }
             item_log.events.push(Event { at_ns, kind });
+        }
+    }
+
+    /// Adds a mistake to the grant that was just recorded for each item.
+    pub(crate) fn note_mistake(&mut self, mistake: Mistake) {
+        for event in self.item_logs.iter_mut().filter_map(|log| log.events.last_mut()) {
+            if let EventKind::Granted { token, fencing_token, exclusive, .. } = &mut event.kind {
+                token.push(MISTAKE_SEPARATOR);
+                token.push_str(mistake.name());
+                if mistake == Mistake::WrongKey {
+                    // A history is about a product, and a buyer's lock promises nothing for it.
+                    *exclusive = false;
+                    *fencing_token = None;
+                }
+            }
         }
     }
 

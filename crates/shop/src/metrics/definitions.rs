@@ -49,6 +49,9 @@ definitions! {
          the sale itself.";
     PURCHASES_REPEATED: "locklab_purchases_repeated_total", Kind::Counter,
         "Counts requests that repeated an Idempotency-Key and got the original response again.";
+    MISTAKES: "locklab_mistakes_total", Kind::Counter,
+        "Counts purchases that were told to misuse their lock with `mistake=`. Such a purchase can \
+         oversell although the lock works correctly.";
     UNITS_SOLD: "locklab_units_sold_total", Kind::Counter,
         "Counts units sold, as confirmed by the data store. If a confirmation is lost, the sale \
          appears in /audit but not in this metric.";

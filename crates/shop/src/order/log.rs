@@ -14,6 +14,7 @@ use crate::{
     },
     run_id::RunId,
 };
+use locklab_locks::mistake::Mistake;
 
 /// How many lines of one kind there may be within the time of their [`LogRateLimit`].
 const LINES_MAX: u32 = 10;
@@ -67,6 +68,7 @@ impl PurchaseLog {
             ($level:ident, $message:literal) => {
                 tracing::$level!(
                     lock = order.strategy.row().name,
+                    mistake = order.faults.mistake().map(Mistake::name),
                     %product,
                     outcome = <&str>::from(receipt.outcome),
                     reason = failure.map(tracing::field::display),

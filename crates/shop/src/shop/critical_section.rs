@@ -30,9 +30,9 @@ const ROW_WAIT_MIN: Duration = Duration::from_secs(1);
 pub struct Locks {
     /// One for each item.
     pub held: Vec<ItemLock>,
-    granted_at: Instant,
+    pub granted_at: Instant,
     /// How long injected faults had paused the purchase by then.
-    paused_before: Duration,
+    pub paused_before: Duration,
 }
 
 impl<'a> LockedPurchase<'a> {

@@ -1,5 +1,7 @@
 //! Per-strategy metrics, including client-side lock metrics.
 
+use std::collections::HashMap;
+
 use enum_map::{Enum, EnumMap};
 use metrics::{Counter, Gauge, Histogram};
 use strum::IntoStaticStr;
@@ -13,7 +15,8 @@ use crate::{
     strategy::{Strategy, StrategyId},
 };
 use locklab_locks::{
-    error::BackendError, lock::ReleaseOutcome, metrics::Registry, wait::RetryPolicy,
+    error::BackendError, lock::ReleaseOutcome, metrics::Registry, mistake::Mistake,
+    wait::RetryPolicy,
 };
 
 /// How an attempt to get a lock ended; or an acquisition, which ends like its last attempt.
@@ -136,6 +139,7 @@ pub struct ShopMetrics {
     /// Leases that were revoked.
     pub ended_by_force: Counter,
     policy_waits: EnumMap<RetryPolicy, EnumMap<WaitOutcome, Histogram>>,
+    mistakes: EnumMap<StrategyId, HashMap<Mistake, Counter>>,
     resets: Counter,
     last_reset: Gauge,
 }
@@ -152,6 +156,13 @@ impl ShopMetrics {
             policy_waits: EnumMap::from_fn(|policy: RetryPolicy| {
                 def::RETRY_POLICY_WAIT.histograms(registry, &[("retry", policy.into())], "outcome")
             }),
+            mistakes: EnumMap::from_fn(|id: StrategyId| {
+                let counter = |mistake: Mistake| {
+                    let labels = [("lock", id.row().name), ("mistake", mistake.name())];
+                    (mistake, def::MISTAKES.counter(of(id), &labels))
+                };
+                id.row().mistakes().map(counter).collect()
+            }),
             resets: def::RESETS.counter(registry, &[]),
             last_reset: def::LAST_RESET_TIMESTAMP.gauge(registry, &[]),
         }
@@ -162,6 +173,12 @@ impl ShopMetrics {
         let outcome =
             if result == Attempted::Acquired { WaitOutcome::Acquired } else { WaitOutcome::Failed };
         self.policy_waits[policy][outcome].record(wait);
+    }
+
+    pub(super) fn count_mistake(&self, strategy: StrategyId, mistake: Mistake) {
+        if let Some(counter) = self.mistakes[strategy].get(&mistake) {
+            counter.increment(1);
+        }
     }
 
     /// Counts a reset, and notes its time.
