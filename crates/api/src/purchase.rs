@@ -28,7 +28,7 @@ use utoipa::{
 
 use self::{
     cart_items::{check_cart, take_items},
-    lock_params::{extensions, retry_options, ttl},
+    lock_params::{extensions, mistake, retry_options, ttl},
     response::{PurchaseReply, server_timing, status},
 };
 use crate::{
@@ -37,8 +37,8 @@ use crate::{
     request::{
         client::Client,
         param_table::{
-            BASE, BODY, CAP, DELAY, EXTENSIONS, FAULT, ITEMS, LOCK, MAX_RETRIES, ORDER, PRODUCT,
-            QUANTITY, RETRY, STRICT, TTL, WAIT, parameters,
+            BASE, BODY, CAP, DELAY, EXTENSIONS, FAULT, ITEMS, LOCK, MAX_RETRIES, MISTAKE, ORDER,
+            PRODUCT, QUANTITY, RETRY, STRICT, TTL, WAIT, parameters,
         },
         param_types::{Input, Quantity},
         params::Fields,
@@ -73,7 +73,7 @@ const SERVER_TIMING: HeaderName = HeaderName::from_static("server-timing");
 parameters! {
     PurchaseParameters:
         PRODUCT, QUANTITY, ITEMS, ORDER, LOCK, DELAY, TTL, EXTENSIONS, RETRY, MAX_RETRIES, WAIT,
-        BASE, CAP, FAULT, STRICT
+        BASE, CAP, FAULT, MISTAKE, STRICT
 }
 
 pub struct PurchaseHeaders;
@@ -302,8 +302,8 @@ fn understood(fields: &Fields) -> Option<BTreeMap<&'static str, String>> {
     Some(assumed_units.collect()).filter(|assumed_units: &BTreeMap<_, _>| !assumed_units.is_empty())
 }
 
-/// The requested faults. Rejects them if the client is not an admin, or if the strategy lacks the
-/// step.
+/// The requested faults and mistake. Rejects them if the client is not an admin, or if they do not
+/// apply to the strategy.
 fn faults(
     fields: &mut Fields,
     app: &ApiState,
@@ -311,7 +311,8 @@ fn faults(
     strategy: StrategyId,
 ) -> Result<Faults, Problem> {
     let faults: Vec<Fault> = fields.take_all(&FAULT)?;
-    if !faults.is_empty() {
+    let mistake = mistake(fields, strategy)?;
+    if !faults.is_empty() || mistake.is_some() {
         require_admin(app.admin_token.as_deref(), headers)?;
     }
     let row = strategy.row();
@@ -327,7 +328,7 @@ fn faults(
         );
         return Err(Problem::invalid(FAULT.name, detail, valid));
     }
-    Ok(Faults::new(faults, Arc::clone(&app.faults)))
+    Ok(Faults::with_mistake(faults, mistake, Arc::clone(&app.faults)))
 }
 
 /// The value of a header, if the request has it. Rejects a value that is not valid, and a repeated

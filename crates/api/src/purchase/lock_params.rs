@@ -1,17 +1,17 @@
-//! Parses and validates the lock parameters of a purchase: TTL, lease extensions and retry options.
+//! Parses and validates the lock parameters of a purchase: TTL, extensions, retries and mistake.
 
 use tokio::time::Duration;
 
 use crate::{
     request::{
-        param_table::{BASE, CAP, EXTENSIONS, MAX_RETRIES, RETRY, TTL, WAIT},
+        param_table::{BASE, CAP, EXTENSIONS, MAX_RETRIES, MISTAKE, RETRY, TTL, WAIT},
         param_types::EXTENSIONS_MAX,
         params::Fields,
     },
-    response::problem::Problem,
+    response::problem::{Problem, Valid},
     state::ApiState,
 };
-use locklab_locks::wait::RetryOptions;
+use locklab_locks::{mistake::Mistake, wait::RetryOptions};
 use locklab_shop::strategy::StrategyId;
 
 /// The ttl of the leases. Rejects a ttl that is too long or too short for the strategy.
@@ -54,6 +54,34 @@ pub fn extensions(fields: &mut Fields, strategy: StrategyId) -> Result<u32, Prob
          use lock={extending}"
     );
     Err(Problem::invalid(EXTENSIONS.name, detail, valid))
+}
+
+/// How the purchase is to misuse its lock. Rejects a mistake that does not apply to the strategy.
+pub fn mistake(fields: &mut Fields, strategy: StrategyId) -> Result<Option<Mistake>, Problem> {
+    let Some(mistake) = fields.take(&MISTAKE)? else { return Ok(None) };
+    let applies = |id: &StrategyId| id.row().mistakes().any(|it| it == mistake);
+    if applies(&strategy) {
+        return Ok(Some(mistake));
+    }
+    let locks: Vec<&str> = StrategyId::all().filter(applies).map(|id| id.row().name).collect();
+    let locks = locks.join(", ");
+    let mistakes: Vec<String> = strategy.row().mistakes().map(|it| it.name().to_owned()).collect();
+    let lock = strategy.row().name;
+    let name = mistake.name();
+    if mistakes.is_empty() {
+        let detail = format!(
+            "mistake={name} does not apply to lock={lock}, which has no separate lock to misuse. \
+             Remove the parameter, or use one of these locks: {locks}"
+        );
+        let valid = format!("{name} with one of these locks: {locks}");
+        return Err(Problem::invalid(MISTAKE.name, detail, valid));
+    }
+    let detail = format!(
+        "mistake={name} does not apply to lock={lock}. Use one of these locks: {locks}. Or use one \
+         of these mistakes: {}",
+        mistakes.join(", ")
+    );
+    Err(Problem::invalid(MISTAKE.name, detail, Valid::OneOf(mistakes)))
 }
 
 /// The retry policy, backoff and timeout for acquiring the lock.

@@ -7,7 +7,7 @@ use serde::Serialize;
 use utoipa::{IntoResponses, ToSchema};
 
 use crate::response::problem::{Responses, describe_responses};
-use locklab_locks::lock::Votes;
+use locklab_locks::{lock::Votes, mistake::Mistake};
 use locklab_shop::{
     measure::clock::millis,
     order::{Order, receipt::Receipt},
@@ -42,6 +42,10 @@ pub struct PurchaseReply {
     outcome: Outcome,
     /// The name of the strategy.
     lock: &'static str,
+    /// The mistake that the request specified, if any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    mistake: Option<Mistake>,
     /// The order ID; null if nothing was sold.
     order_id: Option<String>,
     /// How many times the request retried acquiring the lock. If the strategy uses no lock, this
@@ -62,8 +66,8 @@ pub struct PurchaseReply {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     votes: Option<Votes>,
-    /// Why the purchase continued without its lock. Only a strategy that also protects the stock in
-    /// the database, such as `layered`, can continue.
+    /// Why the purchase continued without its lock. That happens with `mistake=fail-open`, and
+    /// under `layered`, whose database also protects the stock.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     degraded: Option<String>,
@@ -135,6 +139,7 @@ impl PurchaseReply {
             error: receipt.error(),
             outcome: receipt.outcome,
             lock: order.strategy.row().name,
+            mistake: order.faults.mistake(),
             order_id: receipt.order_id,
             retries: receipt.retries,
             wait_ms: millis(receipt.wait),

@@ -16,6 +16,7 @@ use crate::request::param_types::{
 };
 use locklab_locks::{
     fault::{FAULTS_MAX, Fault},
+    mistake::Mistake,
     wait::RetryPolicy,
 };
 use locklab_shop::{
@@ -170,6 +171,12 @@ pub static FAULT: Parameter<Fault> = Parameter::new(
      parameter to inject several faults.",
 )
 .repeatable(FAULTS_MAX);
+pub static MISTAKE: Parameter<Mistake> = Parameter::new(
+    "mistake",
+    None,
+    "Makes the purchase misuse its lock, to show a common application bug. `GET /strategies` lists \
+     the mistakes that apply to each strategy. Requires the admin token, if the server has one.",
+);
 pub static ITEMS: Parameter<Item> = Parameter::new(
     "items",
     None,

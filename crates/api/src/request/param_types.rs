@@ -11,6 +11,7 @@ use crate::{request::strict_json::StrictJson, response::problem::Valid};
 use locklab_locks::{
     duration::{self, BareUnit, DURATION_PATTERN},
     fault::{FAULT_PATTERN, FAULT_VALID, Fault},
+    mistake::Mistake,
     wait::RetryPolicy,
 };
 use locklab_shop::{
@@ -298,6 +299,7 @@ pub trait NamedVariant: VariantArray + FromStr + Copy + Into<&'static str> {}
 
 impl NamedVariant for Format {}
 impl NamedVariant for LockOrder {}
+impl NamedVariant for Mistake {}
 impl NamedVariant for RetryPolicy {}
 impl NamedVariant for StrategyId {}
 
