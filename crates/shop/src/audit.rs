@@ -3,8 +3,8 @@
 //!
 //! It distinguishes three kinds of findings. Only the last is always a bug in the shop:
 //!
-//! - Double grants (`grants`): a lock service granted one lock to two clients at once, which breaks
-//!   its guarantee.
+//! - Double grants (`grants`): two clients held one lock at once. The lock service broke its
+//!   guarantee, unless a client overwrote the lock.
 //! - Stale holders (`beliefs`): two clients assumed at the same time that they held the lock. That
 //!   is normal for a lease that expires: a process pause is enough.
 //! - Interleaved writes (`effects`): another purchase wrote between a purchase's read and its
@@ -17,6 +17,7 @@ mod cross_clock;
 mod findings;
 mod intervals;
 mod leases;
+mod mistakes;
 mod sales;
 #[cfg(test)]
 mod tests;
@@ -51,8 +52,8 @@ pub struct Verdict {
     pub unknown: u64,
     /// The number of events audited.
     pub events: u64,
-    /// Human-readable findings. Double grants, stale holders and lost leases are listed too, but do
-    /// not make `ok` false.
+    /// Human-readable findings. Misused locks, double grants, stale holders and lost leases are
+    /// listed too, but do not make `ok` false.
     pub evidence: Vec<String>,
     /// Warnings about what the audit could not check.
     pub gaps: Vec<String>,
@@ -78,8 +79,8 @@ impl Verdict {
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, ToSchema)]
 #[schema(as = OverlapsReply)]
 pub struct Overlaps {
-    /// Double grants: pairs of leases on one lock that were valid at the same time. The lock
-    /// service broke its guarantee.
+    /// Double grants: pairs of leases on one lock that were valid at the same time. Either the
+    /// lock service lost a lock, or a client overwrote it, as with `mistake=get-then-set`.
     pub grants: u64,
     /// Stale holders: pairs of clients that both assumed they held the lock. This is normal when a
     /// lease expires.
@@ -119,6 +120,7 @@ pub fn judge(tally: &Tally, history: &[Record], recorded: u64) -> Verdict {
     check_conservation(tally, &mut findings);
     let effects = sales::judge(tally, &traces, &mut findings);
     let ok = findings.is_empty();
+    mistakes::report(&traces, &mut findings);
     let leases = leases::judge(&traces, &mut findings);
     let LeaseOverlaps { grants, beliefs, unclear, .. } = leases;
     Verdict {

@@ -12,6 +12,7 @@ use crate::{
         cross_clock::{self, CrossClockOverlaps},
         findings::{EXAMPLES_MAX, Findings, describe_order, ms},
         intervals::{Interval, count, first_pairs, intervals},
+        mistakes::double_grant_cause,
     },
     history::{
         lease::{HeldLease, Released},
@@ -42,17 +43,20 @@ pub(super) fn judge(traces: &Traces<'_>, findings: &mut Findings) -> LeaseOverla
     let examples = examples.iter().map(|(first, second)| {
         let (one, granted, ended) = describe(first);
         let (other, other_granted, _) = describe(second);
+        let cause = double_grant_cause(&first.lease, &second.lease);
         format!(
             "{one} held the lock from {granted} to {ended}. But the same lock was also granted to \
-             {other} at {other_granted}"
+             {other} at {other_granted}{cause}"
         )
     });
-    let examples =
-        examples.chain(cross.examples.iter().map(describe_overlap).map(|(one, other, ms)| {
-            format!(
-                "{one} and {other} both held a valid lease for {ms}. They ran on different machines"
-            )
-        }));
+    let examples = examples.chain(cross.examples.iter().map(|overlap @ (first, second, _)| {
+        let (one, other, ms) = describe_overlap(overlap);
+        let cause = double_grant_cause(&first.lease, &second.lease);
+        format!(
+            "{one} and {other} both held a valid lease for {ms}. They ran on different \
+             machines{cause}"
+        )
+    }));
     let grants = grants + cross.certain;
     let unclear = cross.unclear;
     let is_complete = cross.is_complete;

@@ -13,7 +13,10 @@
 use std::collections::HashMap;
 
 use crate::{
-    audit::findings::{Findings, describe_order, ms, short, units},
+    audit::{
+        findings::{Findings, describe_order, ms, short, units},
+        mistakes::stale_read_cause,
+    },
     history::trace::{ConfirmedSale, End, Read, Trace, Traces},
     stock::ledger::Tally,
     strategy::StrategyId,
@@ -152,9 +155,10 @@ fn interleaved(traces: &Traces<'_>, sold: &OrderSale<'_, '_>) -> Option<String> 
     if between == 0 {
         return None;
     }
+    let cause = stale_read_cause(trace, sale).map(|it| format!(". {it}")).unwrap_or_default();
     Some(format!(
         "{} read the stock at {}, but did not buy {} until {}. In between, the number of units \
-         sold went from {read} to {before}",
+         sold went from {read} to {before}{cause}",
         describe_order(sold.sale.origin),
         ms(traces, sale.origin.clock, read_ns),
         unit(sale),
