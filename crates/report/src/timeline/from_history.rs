@@ -3,7 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::{EXPIRY, Lane, Mark, REFUSED, SOLD, Shade, Span, TOO_MUCH, Timeline, WAITING};
+use super::{
+    EXPIRY, Lane, Mark, REFUSED, SOLD, Shade, Span, TOO_MUCH, Timeline, WAITING,
+    narrative::MISTAKE_MARKS,
+};
 use locklab_locks::step::Step;
 use locklab_shop::{
     history::{
@@ -46,8 +49,9 @@ pub fn timeline(
         let waits = waiting(trace, lane, from_ns, until_ns);
         lane.marks.extend(waits);
     }
-    let has_lock = traces.iter().any(|trace| trace.leases().any(|it| it.exclusive));
-    let is_lock_free = !traces.iter().any(|trace| trace.leases().next().is_some());
+    let leases = || traces.iter().flat_map(Trace::leases);
+    let has_lock = leases().any(|it| it.exclusive || it.mistake().is_some());
+    let is_lock_free = leases().next().is_none();
     let has_row_lock = is_lock_free && traces.iter().any(locks_rows);
     let (title, granted) = match (has_lock, has_row_lock) {
         (true, _) => ("Lock timeline", "holds the lock"),
@@ -55,17 +59,15 @@ pub fn timeline(
         _ if is_lock_free => (ATOMIC_TITLE, "atomic operation"),
         _ => (UNLOCKED_TITLE, "holds the lock"),
     };
-    let shades = [
-        (Shade::Granted, granted),
-        (
-            Shade::Believed,
-            if has_lock { "lock expired, still running" } else { "running without a lock" },
-        ),
-        (
-            Shade::Overlap,
-            if has_lock { "concurrent holders" } else { "concurrent read-modify-write" },
-        ),
-    ];
+    let (believed, overlap) = match has_lock {
+        true if leases().all(|it| it.exclusive) => {
+            ("lock expired, still running", "concurrent holders")
+        }
+        true => ("running without the product's lock", "concurrent read-modify-write"),
+        false => ("running without a lock", "concurrent read-modify-write"),
+    };
+    let shades =
+        [(Shade::Granted, granted), (Shade::Believed, believed), (Shade::Overlap, overlap)];
     let letters = [
         (WAITING, "waiting"),
         (EXPIRY, "TTL expires"),
@@ -95,6 +97,7 @@ pub fn timeline(
         legend: shades.into_iter().filter(|(shade, _)| visible.contains(shade)).collect(),
         letters: letters
             .into_iter()
+            .chain(MISTAKE_MARKS.iter().map(|mark| (mark.letter, mark.label)))
             .filter(|(letter, _)| marked.contains(letter))
             .chain(seen_units)
             .collect(),
@@ -137,6 +140,11 @@ fn waiting(trace: &Trace<'_>, lane: &Lane, from_ns: u64, until_ns: u64) -> Vec<M
     let mut at_ns = invoked.event.at_ns.max(from_ns);
     let mut marks = Vec::new();
     for (granted_ns, ended_ns) in held {
+        // A purchase that reads before it locks begins to wait after that read.
+        let earlier_reads = trace.lanes().filter_map(|lane| last_read(lane, granted_ns));
+        if let Some(read_ns) = earlier_reads.map(|read| read.at_ns).find(|ns| *ns < granted_ns) {
+            at_ns = at_ns.max(read_ns);
+        }
         if granted_ns.saturating_sub(at_ns) > until_ns.saturating_sub(from_ns) / 50 {
             marks.push(Mark { at_ns, letter: WAITING });
         }
@@ -227,6 +235,8 @@ fn lane(tally: &Tally, sales: &BTreeMap<i64, u64>, trace: &Trace<'_>) -> Option<
             let until_ns = lease.stood_until().max(from_ns);
             spans.push(Span { from_ns, until_ns, shade: Shade::Granted });
         }
+        let mistake = MISTAKE_MARKS.iter().find(|mark| Some(mark.mistake) == lease.mistake());
+        marks.extend(mistake.map(|mark| Mark { at_ns: from_ns, letter: mark.letter }));
         // A lease expires unless a release, a revocation or a closed connection ended it first. Its
         // last renewed deadline is recorded with its release.
         let row = lease.origin.lock.parse::<StrategyId>().map(StrategyId::row);

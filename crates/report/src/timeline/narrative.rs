@@ -1,7 +1,51 @@
 //! Describes a timeline as a chronological event log.
 
-use super::{ITEM, Lane, Shade, Timeline};
+use super::{ITEM, Lane, Mark, Shade, Timeline};
 use crate::sentence::sentence;
+use locklab_locks::mistake::Mistake;
+
+/// How a timeline shows the moment at which a purchase misuses its lock.
+pub(super) struct MistakeMark {
+    pub mistake: Mistake,
+    pub letter: char,
+    /// For the chart and its legend.
+    pub label: &'static str,
+    /// For the event log.
+    predicate: &'static str,
+}
+
+pub(super) static MISTAKE_MARKS: [MistakeMark; 5] = [
+    MistakeMark {
+        mistake: Mistake::FailOpen,
+        letter: 'O',
+        label: "skips the lock",
+        predicate: "fails to acquire the lock, but continues",
+    },
+    MistakeMark {
+        mistake: Mistake::ReadBeforeLock,
+        letter: 'L',
+        label: "locks after reading",
+        predicate: "keeps its earlier read, and acquires the lock",
+    },
+    MistakeMark {
+        mistake: Mistake::EarlyRelease,
+        letter: 'U',
+        label: "unlocks early",
+        predicate: "has not written yet, but releases the lock",
+    },
+    MistakeMark {
+        mistake: Mistake::WrongKey,
+        letter: 'B',
+        label: "locks the buyer",
+        predicate: "acquires its own lock instead of the product's lock",
+    },
+    MistakeMark {
+        mistake: Mistake::GetThenSet,
+        letter: 'G',
+        label: "SET without NX",
+        predicate: "saw a free lock with GET, and now sets the lock",
+    },
+];
 
 impl Timeline {
     /// The events of all lanes in chronological order: nanoseconds since the start of the timeline,
@@ -25,10 +69,11 @@ impl Timeline {
             moments.extend(begins.map(|span| {
                 let mut granted = lane.spans.iter().filter(|other| other.shade == Shade::Granted);
                 let has_lock = granted.any(|other| other.from_ns == span.from_ns);
-                let what = if has_lock {
-                    "acquires the lock"
-                } else {
-                    "starts its purchase without a lock"
+                let mut marks = lane.marks.iter().filter(|mark| mark.at_ns == span.from_ns);
+                let what = match marks.find_map(|mark| self.mistake(mark)) {
+                    Some(mistake) => mistake.predicate,
+                    None if has_lock => "acquires the lock",
+                    None => "starts its purchase without a lock",
                 };
                 let others = self.concurrent_holders(number, span.from_ns);
                 let others = match others {
@@ -44,7 +89,7 @@ impl Timeline {
                 (mark.at_ns, sentence(&format!("{who} sees {} {units}{of} in stock", mark.letter)))
             }));
             moments.extend(lane.marks.iter().filter_map(|mark| {
-                if mark.letter.is_ascii_digit() {
+                if mark.letter.is_ascii_digit() || self.mistake(mark).is_some() {
                     return None;
                 }
                 let (_, meaning) =
@@ -57,6 +102,12 @@ impl Timeline {
             *at_ns = at_ns.saturating_sub(self.from_ns);
         }
         moments
+    }
+
+    /// The mistake that a mark stands for. Other timelines may use its letter for something else.
+    fn mistake(&self, mark: &Mark) -> Option<&'static MistakeMark> {
+        let mistake = MISTAKE_MARKS.iter().find(|it| it.letter == mark.letter)?;
+        self.letters.contains(&(mistake.letter, mistake.label)).then_some(mistake)
     }
 
     /// How many other lanes of the same item hold the lock at an instant, only believe to hold it,
@@ -121,7 +172,7 @@ fn event(lane: &str, label: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::{
-        super::{Mark, SOLD, Span},
+        super::{SOLD, Span},
         *,
     };
 
