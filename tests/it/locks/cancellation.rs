@@ -1,10 +1,15 @@
 //! Cancel safety: dropping an acquire, a renewal, a release or a whole purchase at any await point
 //! leaks no lock.
 
+use std::sync::Arc;
+
 use futures_util::future::join_all;
 use locklab_locks::{
     clients::redis::RedisMode,
+    fault::{FaultMetrics, Faults},
     lock::{Attempt, ReleaseOutcome, WaitLimit, redlock::validity},
+    metrics::NOWHERE,
+    token::OwnerToken,
 };
 use locklab_shop::{
     order::Order,
@@ -182,6 +187,30 @@ async fn a_dropped_purchase_leaves_no_lock() {
         }
         assert_cancel_safe(&harness, leaked - writing);
     }
+}
+
+/// A lock that a dropped purchase leaves is one whose write may still land.
+#[tokio::test]
+async fn a_dropped_purchase_with_a_mistake_leaves_no_lock() {
+    let redis = Redis::start().await;
+    let url = redis.url();
+    let mut harness = LockHarness::with_url(redis, url, "safe", RedisMode::Multiplexed).await;
+    let shop = harness.shop();
+    let metrics = Arc::new(FaultMetrics::new(&**NOWHERE));
+    for mistake in harness.strategy.row().mistakes() {
+        harness
+            .at_every_await(async |_, polls| {
+                let product: Product = OwnerToken::random().as_str().parse().unwrap();
+                shop.reset(&product, 1, Some(harness.strategy)).await.unwrap();
+                let faults = Faults::with_mistake(Vec::new(), Some(mistake), Arc::clone(&metrics));
+                drop_after(polls, shop.purchase(&Order { faults, ..harness.order(&product) })).await
+            })
+            .await;
+    }
+    assert!(harness.orphans("dropped") > 0);
+    harness.flush().await;
+    let locks: Vec<String> = harness.backends.redis.send(&["KEYS", "lock:*"]).await;
+    assert_eq!(locks.len(), harness.orphans("write_unknown"), "{locks:?}");
 }
 
 /// What a release says: each of its answers is a finding of its own.

@@ -7,6 +7,7 @@ mod injected_faults;
 mod interop;
 mod known_defects;
 mod layered;
+mod mistakes;
 mod notify;
 mod renewal;
 mod retry_policies;
