@@ -81,12 +81,15 @@ pub async fn run(page: Option<&str>) -> Result<(), Cause> {
         ranking::measure(&reference, &ranked.collect::<Vec<_>>(), short, rounds).await?;
     let (many, hot) = estimates.split_at(all.len());
 
-    let about = format!(
-        "{} Throughput is the median (95% confidence interval) of {rounds} rounds.\n",
+    let caption = format!(
+        "\n*The ranked throughput is the median (95% confidence interval) of {rounds} rounds. Other \
+         measurements come from {LONG_ROUNDS} longer rounds. {}*\n",
         tables::place(machine)
     );
-    let blocks =
-        [("run", about), ("uncontended", uncontended(&all, many)), ("hot key", hot_key(&all, hot))];
+    let blocks = [
+        ("uncontended", uncontended(&all, many) + &caption),
+        ("hot key", hot_key(&all, hot) + &caption),
+    ];
     tables::publish(&blocks, page)
 }
 
@@ -168,7 +171,7 @@ mod tests {
 
     #[test]
     fn the_page_has_a_place_for_the_results() {
-        let names = ["run", "uncontended", "hot key"];
+        let names = ["uncontended", "hot key"];
         let blocks = names.map(|name| (name, format!("The results of {name}.\n")));
         let page = fill(PAGE, &blocks).unwrap();
         assert!(blocks.iter().all(|(_, text)| page.contains(text)), "{page}");

@@ -98,6 +98,16 @@ mod tests {
         );
     }
 
+    /// A caption outside its block would outlive the run that it describes.
+    #[test]
+    fn every_table_has_its_caption() {
+        for (name, block) in blocks(PAGE) {
+            let is_from_script = MEASURES.contains(&format!("place {name}\n"));
+            let range = if is_from_script { "(min–max)" } else { "(95% confidence interval)" };
+            assert!(block.lines().last().unwrap().contains(range), "{name}");
+        }
+    }
+
     #[test]
     fn the_charts_show_their_tables() {
         let charts = charts::all(PAGE);
