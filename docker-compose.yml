@@ -45,7 +45,7 @@ x-app: &app
     context: .
     args:
       LOCKLAB_REVISION: ${LOCKLAB_REVISION:-unknown}
-      # For the dist build of the published image, which takes much longer: LOCKLAB_BUILD=dist
+      # For the fully optimized build, which takes much longer: LOCKLAB_BUILD=dist
       LOCKLAB_BUILD: ${LOCKLAB_BUILD:-quick}
   image: locklab:local
   ports:

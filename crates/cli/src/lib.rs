@@ -1,6 +1,6 @@
 //! The command-line interface: every flag with its environment variable, default and unit. Other
 //! code does not read environment variables, except `crates/embedded`, which passes `PATH` and
-//! `TMPDIR` to embedded servers.
+//! `TMPDIR` to embedded servers, and the checkers, which pass the environment to your commands.
 
 mod advise;
 mod anomaly;
