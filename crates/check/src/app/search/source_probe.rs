@@ -10,6 +10,8 @@ use std::{
     rc::Rc,
 };
 
+use tokio::time::Instant;
+
 use crate::{
     app::{
         diagnosis::{
@@ -98,10 +100,15 @@ async fn sample(
     let conditions =
         Conditions { sampler: Some(Rc::clone(&sampler)), locks, ..Conditions::default() };
     runner.reset(operations).await?;
+    let started = Instant::now();
     let _trace_file = hooks.start_tracing(runner.testbed.commands.trace_id)?;
     let replay = runner.probe(operations, &run.plan, &conditions).await?;
     let programs = Vec::from_iter(runner.testbed.processes.values().flatten());
     let samples = sampler.take().finish(hooks, &programs).await;
+    // Tracing makes Node several times slower, which must not take time from the fix trials.
+    if samples.iter().any(|sample| sample.dump.has_async_calls()) {
+        runner.testbed.context.extend_time(started.elapsed());
+    }
     let has_runtime = programs.iter().flat_map(|program| program.ids()).any(Hooks::can_sample);
     if samples.is_empty() && has_runtime {
         runner.testbed.context.notify_once(NO_HOOK);

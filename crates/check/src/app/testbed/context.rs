@@ -6,7 +6,7 @@ use std::{
     net::SocketAddr,
 };
 
-use tokio::time::{self, Instant};
+use tokio::time::{self, Duration, Instant};
 
 use crate::{
     app::{
@@ -121,8 +121,12 @@ impl<'a> Context<'a> {
     pub(crate) async fn off_the_clock<T>(&self, work: impl Future<Output = T>) -> T {
         let started = Instant::now();
         let result = work.await;
-        self.deadline.set(self.deadline().map(|deadline| deadline + started.elapsed()));
+        self.extend_time(started.elapsed());
         result
+    }
+
+    pub(crate) fn extend_time(&self, extra: Duration) {
+        self.deadline.set(self.deadline().map(|deadline| deadline + extra));
     }
 
     pub(crate) fn deadline(&self) -> Option<Instant> {
