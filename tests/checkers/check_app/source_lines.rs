@@ -286,3 +286,25 @@ store.once("ready", async () => {
     assert_eq!(marks(&project, &report), ["read", "write"]);
     assert_eq!(report["findings"][0]["conflict"][0]["source"][0]["file"], "shop.ts");
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn an_application_in_a_node_package_gets_its_own_lines() {
+    let package = r#"const db = new (require("pg").Client)(process.env.DATABASE_URL);
+exports.ready = db.connect();
+exports.handle = async () => {
+  await db.query("SELECT * FROM users");
+  const { rows } = await db.query("SELECT n FROM counters");
+  await db.query("UPDATE counters SET n = $1", [rows[0].n + 1]);
+  await db.end();
+};
+"#;
+    let program = "const shop = require('shop'); shop.ready.then(() => shop.handle());";
+    let project =
+        TempProject::new(&[("node_modules/shop/index.js", package), ("main.js", program)]);
+    let setup = "psql -Xqc 'CREATE TABLE users (id int); CREATE TABLE counters AS SELECT 0 AS n'";
+    let (_, output) =
+        project.check(&format!("--budget 3 --setup \"{setup}\" -- node main.js")).await;
+    assert!(output.contains("shop/index.js:5") && output.contains("shop/index.js:6"), "{output}");
+}
