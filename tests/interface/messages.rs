@@ -20,12 +20,13 @@ const FOREIGN: &[(&str, &str)] = &[
     // Scripts that run other programs.
     ("crates/embedded/", "--"),
     ("crates/experiments/src/harness/faults/netns.rs", "--net"),
-    // What `check-app` passes to an application, and flags of Bundler, curl, MariaDB and workers.
+    // What `check-app` passes to an application, and flags of Bundler, curl, MariaDB, Node and workers.
     ("crates/check/src/app/testbed/environment.rs", "MYSQL_"),
     ("crates/check/src/app/testbed/environment.rs", "POSTGRES_"),
     ("crates/check/src/app/project/example.rs", "--local"),
     ("crates/check/src/app/testbed/exit_code_probe.rs", "--fail"),
     ("crates/check/src/app/testbed/commands.rs", "--skip-ssl"),
+    ("crates/check/src/app/testbed/hooks.rs", "--stack-trace-limit"),
     ("crates/check/src/app/project/init", "--"),
     ("crates/check/src/app/report/headline.rs", "--concurrency"),
     ("crates/check/src/app/testbed/database/mysql.rs", "--"),
