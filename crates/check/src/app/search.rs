@@ -10,6 +10,7 @@ mod fix_trial;
 mod follow_up;
 mod hook_trial;
 mod job;
+mod lock_plan;
 mod lock_trials;
 mod measurement;
 pub(crate) mod pairs;

@@ -7,12 +7,16 @@
 pub(crate) mod detection;
 mod expiry;
 mod key_trace;
+pub(crate) mod leak;
 mod release;
 pub(crate) mod stale_holder;
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{
+    collections::{BTreeMap, BTreeSet},
+    time::Duration,
+};
 
-use enum_map::EnumMap;
+use clap::ValueEnum;
 use serde::{Deserialize, Serialize};
 
 use self::key_trace::KeyTrace;
@@ -42,6 +46,9 @@ pub(crate) struct LockStudy {
     pub keys: Vec<KeyId>,
     /// Whether an earlier study has shown that they are locks, and has tested their release.
     pub are_known: bool,
+    /// Whether it only watches a serial run, in which a refused operation takes known locks.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_leak_only: bool,
     /// The first one is the serial run.
     pub runs: Vec<TrialRun>,
 }
@@ -80,6 +87,13 @@ pub(crate) enum Obstacle {
     Timestamp,
 }
 
+impl Obstacle {
+    /// Whether a further run would remove it.
+    pub(crate) fn needs_run(&self) -> bool {
+        matches!(self, Self::MissingRun(_) | Self::MissingReferences(..))
+    }
+}
+
 /// What an experiment has shown.
 #[derive(Clone)]
 pub(crate) enum Observation {
@@ -87,14 +101,20 @@ pub(crate) enum Observation {
     /// No stale holder did its work, but the data is not that of a serial run.
     Leftover(Proof),
     Holds(Safeguard),
-    /// There is no TTL to expire, or no refusal that could leak the lock.
-    Inapplicable,
+    Inapplicable(Precondition),
+}
+
+/// What an experiment needs, and the runs lack.
+#[derive(Clone, Copy)]
+pub(crate) enum Precondition {
+    Ttl,
+    ProtectedWrite,
+    Refusal,
 }
 
 /// What is known of why a lock has no fault.
 #[derive(Clone, Default)]
 pub(crate) struct Safeguard {
-    pub has_no_write: bool,
     pub rejects_stale_write: bool,
     /// Whether only the time of a real pause stops the stale holder.
     pub needs_timeout: bool,
@@ -120,7 +140,8 @@ pub(crate) struct Lock {
     pub ttl: Option<Duration>,
     /// Its step in the serial run. `None` while the key is not known to be a lock.
     pub acquire: Option<StepIndex>,
-    pub results: EnumMap<LockFault, Result<Observation, Obstacle>>,
+    /// Those of the faults that its study tests.
+    pub results: BTreeMap<LockFault, Result<Observation, Obstacle>>,
 }
 
 /// One pass over the runs of a study.
@@ -135,34 +156,52 @@ struct Assessment<'a> {
 }
 
 impl LockStudy {
+    pub(crate) fn new(holder: Role, keys: Vec<KeyId>) -> Self {
+        Self { holder, keys, are_known: false, is_leak_only: false, runs: Vec::new() }
+    }
+
     /// Keys that differ only in their ids count as one lock.
     pub(crate) fn assess(&self, baseline: &Baseline<'_>) -> Vec<Lock> {
-        let assessment = match Assessment::detect(self, baseline) {
-            Ok(assessment) => assessment,
-            Err(obstacle) => {
-                let unknown = |key: &KeyId| Lock {
-                    key: key.clone(),
-                    ttl: None,
-                    acquire: None,
-                    results: EnumMap::from_fn(|_| Err(obstacle.clone())),
-                };
-                return self.keys.iter().map(unknown).collect();
-            }
-        };
-        let lock = |(key, acquire): (KeyIndex, usize)| Lock {
-            key: self.keys[key].clone(),
-            ttl: assessment.serial.ttl(key),
-            acquire: Some(assessment.serial.index(acquire)),
-            results: EnumMap::from_fn(|fault| match fault {
+        let locks =
+            if self.is_leak_only { self.assess_leaks(baseline) } else { self.assess_all(baseline) };
+        locks.unwrap_or_else(|obstacle| {
+            let unknown = |key: KeyIndex| Lock {
+                key: self.keys[key].clone(),
+                ttl: None,
+                acquire: None,
+                results: self.faults().map(|fault| (fault, Err(obstacle.clone()))).collect(),
+            };
+            (0..self.keys.len()).map(unknown).collect()
+        })
+    }
+
+    fn assess_all(&self, baseline: &Baseline<'_>) -> Result<Vec<Lock>, Obstacle> {
+        let assessment = Assessment::detect(self, baseline)?;
+        let lock = |(key, acquire): (KeyIndex, usize)| {
+            let result = |fault| match fault {
                 LockFault::LeaseExpired => assessment.expiry(key, acquire),
-                LockFault::LockLeak => Ok(assessment.leak(key)),
-                _ if self.are_known => Ok(Observation::Inapplicable),
                 LockFault::LateRelease => assessment.late_release(key, acquire),
                 LockFault::NoTtl => assessment.missing_ttl(key, acquire),
-            }),
+                LockFault::LockLeak => Ok(leak::observe(assessment.serial, key, baseline)),
+            };
+            Lock {
+                key: self.keys[key].clone(),
+                ttl: assessment.serial.ttl(key),
+                acquire: Some(assessment.serial.index(acquire)),
+                results: self.faults().map(|fault| (fault, result(fault))).collect(),
+            }
         };
         let keys = assessment.transient_keys().into_iter();
-        keys.filter(|(key, _)| assessment.locks.contains(key)).map(lock).collect()
+        Ok(keys.filter(|(key, _)| assessment.locks.contains(key)).map(lock).collect())
+    }
+
+    fn faults(&self) -> impl Iterator<Item = LockFault> {
+        LockFault::value_variants().iter().copied().filter(move |fault| match fault {
+            LockFault::LockLeak => true,
+            _ if self.is_leak_only => false,
+            LockFault::LeaseExpired => true,
+            LockFault::LateRelease | LockFault::NoTtl => !self.are_known,
+        })
     }
 
     fn trial(&self, plan: Plan, expiring: BTreeSet<KeyIndex>) -> Trial {

@@ -366,6 +366,7 @@ fn pass_line(
         (!warnings.is_empty()).then(|| format!("there is a warning ({})", warnings.join(", ")));
     let clauses = lock_content::caveat(locks)
         .into_iter()
+        .chain(lock_content::omission(check))
         .chain(warning)
         .chain(caveats.gaps.iter().map(|gap| gap.text.clone()));
     let clauses = clauses.collect::<Vec<_>>().join(", and ");

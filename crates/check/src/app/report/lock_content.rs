@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::{
     app::{
-        judge::locks::Observation,
+        judge::locks::{Observation, Obstacle},
         model::verdict::LockFault,
         report::{
             content::{
@@ -49,7 +49,7 @@ fn status(check: &LockCheck) -> Status {
         Ok(Observation::Fault(_)) => Status::Fault,
         Ok(Observation::Leftover(_)) => Status::Unclear,
         Ok(Observation::Holds(_)) => Status::Ok,
-        Ok(Observation::Inapplicable) => Status::NotApplicable,
+        Ok(Observation::Inapplicable(_)) => Status::NotApplicable,
         Err(_) => Status::NotChecked,
     }
 }
@@ -68,7 +68,7 @@ fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Optio
         }
         Ok(Observation::Leftover(_)) => lock_wording::leftover(&difference?),
         Ok(Observation::Holds(safeguard)) => lock_wording::safeguard(id, safeguard, project),
-        Ok(Observation::Inapplicable) => lock_wording::inapplicable(id).to_owned(),
+        Ok(Observation::Inapplicable(lacking)) => lock_wording::inapplicable(*lacking).to_owned(),
         Err(obstacle) => lock_wording::obstacle(obstacle, project),
     };
     let alike = checks.iter().filter(|check| status(check) == status(worst));
@@ -110,6 +110,23 @@ pub(super) fn caveat(locks: &[LockContent]) -> Option<String> {
         _ => "Redis locks have faults",
     };
     (!faults.is_empty()).then(|| format!("{subject} ({})", faults.join(", ")))
+}
+
+/// Whether `--require` has had no lock to test.
+pub(super) fn lacks_required_lock(result: &CheckResult<'_>) -> bool {
+    let project = result.project;
+    !project.required.is_empty() && project.replay.is_none() && result.locks.is_empty()
+}
+
+/// The clause about experiments that did not run.
+pub(super) fn omission(result: &CheckResult<'_>) -> Option<String> {
+    if lacks_required_lock(result) {
+        return Some("no Redis lock was seen, so --require tested nothing".to_owned());
+    }
+    let mut checks = result.locks.iter().flat_map(|lock| lock.checks.values().flatten());
+    checks
+        .any(|check| check.result.as_ref().is_err_and(Obstacle::needs_run))
+        .then(|| "some experiments on Redis locks were left out for lack of time".to_owned())
 }
 
 /// How to make the faults fail the check.

@@ -3,7 +3,7 @@
 use crate::{
     app::{
         diagnosis::lock_faults::{LockDiagnosis, LockFix},
-        judge::locks::{Obstacle, Safeguard},
+        judge::locks::{Obstacle, Precondition, Safeguard},
         model::{
             encoding,
             lock_name::{masked_lock_name, prefix_pattern},
@@ -20,6 +20,9 @@ use crate::{
 };
 
 pub(super) const GUIDE: &str = "docs/check-app-locks.md";
+pub(super) const DEFINITION: &str = "a key counts as a lock if one operation or its job creates and \
+    deletes it, and it keeps a second client out in between. A key that another request deletes, or \
+    that is left to expire, does not count";
 
 pub(super) fn key((_, key): &KeyId, project: &Project) -> String {
     project.secrets.mask_output(&encoding::text(key))
@@ -79,19 +82,12 @@ pub(super) fn fault(
                 "this step leaves {key} without a TTL, so it never expires if the holder crashes there"
             ),
         ),
-        LockFault::LockLeak => {
-            let client = if run.outcome.refusals.is_empty() {
-                "a second client"
-            } else {
-                "a refused client"
-            };
-            (
-                "Lock leak",
-                format!(
-                    "{client} acquires {key} and ends without releasing it, unlike the first one"
-                ),
-            )
-        }
+        LockFault::LockLeak => (
+            "Lock leak",
+            format!(
+                "a client acquires {key} and ends without releasing it, which locks out the next one"
+            ),
+        ),
     }
 }
 
@@ -102,7 +98,7 @@ pub(super) fn remark(lock: &LockDiagnosis, project: &Project) -> Option<String> 
             Some("A real pause as long as the TTL confirmed it.".to_owned())
         }
         LockFault::LeaseExpired => Some(
-            "The expiry was forced, so a timeout shorter than the TTL could not fire.".to_owned(),
+            "Locklab deleted the key instead of waiting for its TTL. If a shorter timeout stops your holder first, this cannot happen.".to_owned(),
         ),
         LockFault::LockLeak => Some(format!(
             "If that is a deliberate delay, pass {}.",
@@ -147,39 +143,47 @@ pub(super) fn leftover(difference: &str) -> String {
 
 pub(super) fn safeguard(fault: LockFault, safeguard: &Safeguard, project: &Project) -> String {
     let sentence = match fault {
-        LockFault::LateRelease => "A late release leaves the next holder's lock alone.",
-        LockFault::NoTtl => "It has a TTL after every step.",
-        LockFault::LockLeak => "A refused client releases it.",
+        LockFault::LateRelease => {
+            "A holder whose lock had expired did not delete the next holder's lock."
+        }
+        LockFault::NoTtl => "The key always had a TTL, so it expires if its holder crashes.",
+        LockFault::LockLeak => {
+            "A refused client released the lock. An exception under the lock was not tried."
+        }
         LockFault::LeaseExpired => match safeguard {
-            Safeguard { has_no_write: true, .. } => "Its holder writes nothing that is compared.",
             Safeguard { needs_timeout: true, .. } => {
-                "A forced expiry harms the data, but in a real pause, a timeout stops the holder first."
+                "When the holder was paused for the whole TTL, a timeout stopped it. Without that timeout, an expiry harms the data."
             }
             Safeguard { rejects_stale_write: false, .. } => {
-                "If it expires, the compared data stays right."
+                "When the lock expired under its holder, the compared data stayed right."
             }
-            _ if project.db.is_sql() => "If it expires, the database stops the stale holder.",
-            _ => "If it expires, Redis rejects the stale holder's write.",
+            _ if project.db.is_sql() => {
+                "When the lock expired, the database rejected the old holder's write."
+            }
+            _ => "When the lock expired, Redis rejected the old holder's write.",
         },
     };
     let error = safeguard.error.iter().map(|error| format!(" That holder may end with {error}."));
     sentence.to_owned() + &String::from_iter(error)
 }
 
-pub(super) fn inapplicable(fault: LockFault) -> &'static str {
-    match fault {
-        LockFault::LockLeak => {
-            "No client was refused while it held the lock. To test that, seed the last unit."
+pub(super) fn inapplicable(lacking: Precondition) -> &'static str {
+    match lacking {
+        Precondition::Ttl => "The key has no TTL, so it cannot expire under its holder.",
+        Precondition::ProtectedWrite => {
+            "No holder wrote any compared data, so there was nothing to test. Also check a request that writes under the lock."
         }
-        _ => "It never expires.",
+        Precondition::Refusal => {
+            "No run had a client that was refused while it held the lock. To test that, also record a refused request."
+        }
     }
 }
 
 pub(super) fn obstacle(obstacle: &Obstacle, project: &Project) -> String {
     match obstacle {
         Obstacle::MissingRun(_) | Obstacle::MissingReferences(..) => {
-            let advice = if project.required.is_empty() { "--require allows more" } else { "Select fewer operations with --only" };
-            format!("The {} for locks were up. {advice}.", seconds(project.lock_time()))
+            let advice = if project.required.is_empty() { "--require raises it" } else { "Select fewer operations with --only" };
+            format!("The time limit of {} for all locks was reached. {advice}.", seconds(project.lock_time()))
         }
         Obstacle::FailedRun(reason) => {
             let reason = project.secrets.mask_message(reason);
@@ -187,8 +191,8 @@ pub(super) fn obstacle(obstacle: &Obstacle, project: &Project) -> String {
         }
         Obstacle::PauseMissed => "A pause was not reached, because the statements differ between runs.".to_owned(),
         Obstacle::Unrepeatable => "The operation has stopped working, as after a rate limit or an expired session.".to_owned(),
-        Obstacle::Unrepeated => "An expiry harmed the data once, but not in its replay.".to_owned(),
-        Obstacle::PlainRace => "The data is wrong even if it does not expire. Fix that race first.".to_owned(),
-        Obstacle::Timestamp => "Its value has a time, which may serve as its TTL. Test that with `locklab check --ttl`.".to_owned(),
+        Obstacle::Unrepeated => "The data was wrong once, but not when the experiment was repeated.".to_owned(),
+        Obstacle::PlainRace => "The data is wrong even without this experiment. Fix that race first.".to_owned(),
+        Obstacle::Timestamp => "The key's value has a time, which may serve as its TTL. Test that with `locklab check --ttl`.".to_owned(),
     }
 }

@@ -10,7 +10,7 @@ use crate::{
         project::settings::Project,
         report::{
             content::{Fact, REFUSED},
-            finding_title,
+            finding_title, lock_content, lock_wording,
         },
         results::{check_result::CheckResult, pair_result::PairResult},
     },
@@ -71,6 +71,11 @@ pub(super) fn facts(check: &CheckResult<'_>, is_pass: bool) -> Vec<Fact> {
         add("Serial runs", false, Some(serial.collect::<Vec<_>>().join("; ")));
     }
     add("Schedules", true, Some(schedules(check)));
+    add(
+        "No Redis lock",
+        true,
+        lock_content::lacks_required_lock(check).then(|| lock_wording::DEFINITION.to_owned()),
+    );
     add("Out of time", is_pass, testbed.bottleneck.clone());
     let Shard { number, count } = project.shard;
     add(

@@ -15,6 +15,7 @@ use crate::{
         },
         model::{
             lock_name::lock_name,
+            step::Step,
             verdict::{LockFault, Severity},
         },
         project::accepted::Fingerprint,
@@ -52,7 +53,7 @@ pub(crate) struct LockSummary {
 
 /// The result of one experiment in one study.
 pub(crate) struct LockCheck {
-    /// The index of its pair, and the name of the holder.
+    /// The index of its pair, and the name of the blamed operation, or else of the holder.
     pub pair: usize,
     pub operation: Option<String>,
     pub result: Result<Observation, Obstacle>,
@@ -70,8 +71,8 @@ impl LockCheck {
             Ok(Observation::Fault(_)) => 0,
             Err(_) => 1,
             Ok(Observation::Leftover(_)) => 2,
-            Ok(Observation::Holds(safeguard)) => 3 + u8::from(safeguard.has_no_write),
-            Ok(Observation::Inapplicable) => 5,
+            Ok(Observation::Holds(_)) => 3,
+            Ok(Observation::Inapplicable(_)) => 4,
         }
     }
 }
@@ -84,7 +85,12 @@ impl LockResult<'_> {
             let known = summaries.iter().position(|it| lock_name(&it.key) == lock_name(&lock.key));
             let index = match known {
                 Some(index) => index,
-                None if lock.acquire.is_none() && !self.may_delete(&lock.key) => continue,
+                None if lock.acquire.is_none()
+                    && !study.is_leak_only
+                    && !self.may_delete(&lock.key) =>
+                {
+                    continue;
+                }
                 None => {
                     summaries.push(LockSummary {
                         key: lock.key.clone(),
@@ -104,15 +110,10 @@ impl LockResult<'_> {
                 summary.source.extend(serial.iter().flat_map(|(run, it)| it.of(run, acquire)));
             }
             for (fault, mut result) in lock.results {
-                if let (
-                    Err(Obstacle::MissingRun(_) | Obstacle::MissingReferences(..)),
-                    Some(reason),
-                ) = (&result, failure)
+                if let Some(reason) = failure
+                    && result.as_ref().is_err_and(Obstacle::needs_run)
                 {
                     result = Err(Obstacle::FailedRun(reason.clone()));
-                }
-                if study.are_known && matches!(fault, LockFault::LateRelease | LockFault::NoTtl) {
-                    continue;
                 }
                 let finding = match &result {
                     Ok(Observation::Fault(proof) | Observation::Leftover(proof)) => {
@@ -120,7 +121,11 @@ impl LockResult<'_> {
                     }
                     _ => None,
                 };
-                let operation = self.baseline.operations.get(study.holder).name.clone();
+                let culprit = finding.as_ref().map(|it| &it.run.steps[it.diagnosis.culprits[0]]);
+                let role = culprit
+                    .filter(|step| step.slot.is_operation())
+                    .map_or(study.holder, Step::role);
+                let operation = self.baseline.operations.get(role).name.clone();
                 summary.checks[fault].push(LockCheck { pair, operation, result, finding });
                 summary.checks[fault].sort_by_key(LockCheck::rank);
             }

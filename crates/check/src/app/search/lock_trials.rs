@@ -6,6 +6,7 @@ use std::{
     mem,
 };
 
+use strum::VariantArray;
 use tokio::time::{self, Instant};
 use tokio_util::sync::CancellationToken;
 
@@ -13,78 +14,22 @@ use crate::{
     app::{
         judge::{
             baseline::Baseline,
-            locks::{
-                LockStudy, Observation, Obstacle, TrialRun,
-                detection::{self, Candidates},
-                stale_holder::data_harm,
-            },
+            locks::{Observation, Obstacle, TrialRun, stale_holder::data_harm},
             outcome::Run,
         },
-        model::{ids::Role, lock_name::lock_name, step::StepIndex, verdict::LockFault},
+        model::{ids::Role, lock_name::lock_name, step::StepIndex},
         project::operation_pair::OperationPair,
-        results::{
-            lock_result::{LockEvidence, LockResult, LockSummary},
-            pair_result::PairResult,
-        },
+        results::lock_result::{LockEvidence, LockResult},
         run::{actors::Conditions, runner::Runner},
         search::{
             confirmation, hook_trial,
+            lock_plan::{LockPlanner, Phase, PlannedStudy},
             pairs::{Check, Placement},
             runs, serial_runs, source_probe,
         },
     },
-    engine::{
-        inconclusive::{Fallible, Inconclusive, unless_stopped},
-        redis_command::KeyId,
-    },
+    engine::inconclusive::{Fallible, Inconclusive, unless_stopped},
 };
-
-/// What the studies so far have shown.
-#[derive(Default)]
-struct KnownKeys {
-    locks: Vec<LockSummary>,
-    /// The names of all watched keys.
-    watched: BTreeSet<String>,
-}
-
-impl KnownKeys {
-    fn lock(&self, key: &KeyId) -> Option<&LockSummary> {
-        self.locks.iter().find(|it| it.is_confirmed && lock_name(&it.key) == lock_name(key))
-    }
-
-    /// Two different operations need a study only for a new key, or for a lock whose expiry has done
-    /// no harm yet.
-    fn study_of_two(&self, holder: Role, mut keys: Vec<KeyId>) -> LockStudy {
-        let is_new = |key: &KeyId| !self.watched.contains(&lock_name(key));
-        let is_open = |it: &LockSummary| !it.checks[LockFault::LeaseExpired][0].is_fault();
-        keys.retain(|key| is_new(key) || self.lock(key).is_some());
-        if !keys.iter().any(|key| self.lock(key).is_none_or(is_open)) {
-            keys.clear();
-        }
-        LockStudy { holder, are_known: !keys.iter().any(is_new), keys, runs: Vec::new() }
-    }
-
-    /// The studies of a pair, each with whether it needs one buyer in both roles.
-    fn studies(&self, pair: &PairResult<'_>, holder: Role) -> Vec<(LockStudy, bool)> {
-        let operations = &pair.baseline.operations;
-        let Candidates { shared, private } = detection::candidates(&pair.baseline, holder);
-        let study = |keys| LockStudy { holder, keys, are_known: false, runs: Vec::new() };
-        let has_one_order = operations.has_one_operation() || operations.follows_job;
-        let mut studies = Vec::new();
-        if operations.is_retry || has_one_order && holder == Role::B {
-            return studies;
-        }
-        if operations.has_one_operation() {
-            let all = [&shared[..], &private].concat();
-            studies.push((study(shared), false));
-            studies.extend((!private.is_empty()).then(|| (study(all), true)));
-        } else {
-            studies.push((self.study_of_two(holder, shared), false));
-        }
-        studies.retain(|(study, _)| !study.keys.is_empty());
-        studies
-    }
-}
 
 /// What a job's testbed needs before its next run.
 #[derive(Clone, Copy, Default)]
@@ -95,7 +40,7 @@ struct Repairs {
     is_cold: bool,
 }
 
-impl Check<'_> {
+impl<'a> Check<'a> {
     /// What cannot run is reported as not checked, so this never fails.
     pub(crate) async fn check_locks(&mut self, stop: &CancellationToken) {
         let context = self.context;
@@ -122,31 +67,39 @@ impl Check<'_> {
         let deadline = Instant::now() + self.context.project.lock_time();
         let mut pairs = Vec::from_iter(self.result.pairs.iter_mut().enumerate());
         pairs.sort_by_key(|(_, pair)| !pair.baseline.operations.has_one_operation());
-        let mut known = KnownKeys::default();
-        for (number, pair) in pairs {
-            let Placement { job, calibration } = &self.placements[number];
-            for holder in Role::OPERATIONS {
-                for (study, has_one_buyer) in known.studies(pair, holder) {
-                    known.watched.extend(study.keys.iter().map(lock_name));
-                    let evidence = LockEvidence { study, sources: BTreeMap::new(), failure: None };
-                    let mut result = LockResult { baseline: pair.baseline.fork(), evidence };
-                    if Instant::now() < deadline {
-                        let runner = &mut self.runners[*job];
-                        runner.calibration.clone_from(calibration);
-                        let repairs = &mut repairs[*job];
-                        let trials = run_trials(runner, repairs, &mut result, has_one_buyer);
-                        let trials = unless_stopped(stop, Box::pin(trials));
-                        let end = time::timeout_at(deadline, trials).await;
-                        repairs.needs_recovery |= !matches!(end, Ok(Ok(())));
-                        result.evidence.failure =
-                            end.ok().and_then(Result::err).map(|it| it.reason);
+        let mut planner = LockPlanner::default();
+        for &phase in Phase::VARIANTS {
+            for (number, pair) in &mut pairs {
+                let Placement { job, calibration } = &self.placements[*number];
+                let runner = &mut self.runners[*job];
+                let repairs = &mut repairs[*job];
+                let mut advance = async |result: &mut LockResult<'a>, operations| {
+                    if deadline <= Instant::now() || result.evidence.failure.is_some() {
+                        return;
                     }
-                    result.summarize(number, &mut known.locks);
-                    pair.locks.push(result);
+                    runner.calibration.clone_from(calibration);
+                    let trials = Box::pin(run_trials(runner, repairs, result, operations, phase));
+                    let end = time::timeout_at(deadline, unless_stopped(stop, trials)).await;
+                    repairs.needs_recovery |= !matches!(end, Ok(Ok(())));
+                    result.evidence.failure = end.ok().and_then(Result::err).map(|it| it.reason);
+                };
+                for result in &mut pair.locks {
+                    advance(result, None).await;
+                    result.summarize(*number, &mut planner.locks);
+                }
+                for holder in Role::OPERATIONS {
+                    for PlannedStudy { study, operations } in planner.studies(pair, holder, phase) {
+                        let evidence =
+                            LockEvidence { study, sources: BTreeMap::new(), failure: None };
+                        let mut result = LockResult { baseline: pair.baseline.fork(), evidence };
+                        advance(&mut result, operations).await;
+                        result.summarize(*number, &mut planner.locks);
+                        pair.locks.push(result);
+                    }
                 }
             }
         }
-        !known.watched.is_empty()
+        pairs.iter().any(|(_, pair)| !pair.locks.is_empty())
     }
 
     async fn locate_locks(&mut self, repairs: &[Repairs]) -> Fallible<()> {
@@ -200,12 +153,14 @@ fn blamed_steps(
     steps
 }
 
-/// Makes runs until the study asks for none.
+/// Makes runs until the study asks for none in this phase. With `operations`, it first gets their
+/// baseline.
 async fn run_trials<'a>(
     runner: &mut Runner<'a>,
     repairs: &mut Repairs,
     LockResult { baseline, evidence }: &mut LockResult<'a>,
-    has_one_buyer: bool,
+    operations: Option<OperationPair<'a>>,
+    phase: Phase,
 ) -> Fallible<()> {
     let study = &mut evidence.study;
     let earlier_runs = runner.runs;
@@ -213,22 +168,25 @@ async fn run_trials<'a>(
         .testbed
         .context
         .progress(format!("Checking the Redis locks of {}", baseline.operations.name()));
-    repair(runner, repairs, &baseline.operations).await?;
-    if has_one_buyer {
-        let operations = OperationPair::retry(runner.project(), baseline.operations.get(Role::A));
+    if let Some(operations) = operations {
+        repair(runner, repairs, &operations).await?;
         let mut serial = Vec::new();
         for first in Role::OPERATIONS {
             serial
                 .push(runs::initial(runner, &operations, &operations.starting_with(first)).await?);
         }
-        *baseline = serial_runs::baseline(runner, operations, serial, false).await?;
+        *baseline = if study.is_leak_only {
+            Baseline::new(operations, &runner.ignored, serial, false)
+        } else {
+            serial_runs::baseline(runner, operations, serial, false).await?
+        };
     }
     loop {
-        let results = study.assess(baseline).into_iter().flat_map(|it| it.results.into_values());
+        let results = study.assess(baseline).into_iter().flat_map(|it| it.results);
         let next = results
-            .filter_map(Result::err)
-            .find(|it| matches!(it, Obstacle::MissingRun(_) | Obstacle::MissingReferences(..)));
-        if next.is_some() && repairs.needs_recovery {
+            .filter_map(|(fault, result)| result.err().filter(|_| phase.includes(fault)))
+            .find(Obstacle::needs_run);
+        if next.is_some() && (repairs.needs_recovery || runner.runs == earlier_runs) {
             repair(runner, repairs, &baseline.operations).await?;
         }
         match next {
@@ -252,9 +210,11 @@ async fn run_trials<'a>(
             _ => break,
         }
     }
-    baseline
-        .operations
-        .log(format_args!("its Redis locks took {} runs", runner.runs - earlier_runs));
+    if runner.runs > earlier_runs {
+        baseline
+            .operations
+            .log(format_args!("its Redis locks took {} runs", runner.runs - earlier_runs));
+    }
     Ok(())
 }
 

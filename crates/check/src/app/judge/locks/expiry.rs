@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Assessment, Observation, Obstacle, Proof, Safeguard, Trial, detection};
+use super::{Assessment, Observation, Obstacle, Precondition, Proof, Safeguard, Trial, detection};
 use crate::app::{
     model::{lock_watch::KeyIndex, plan::Pause, step::Step, verdict::LockFault},
     project::accepted::Fingerprint,
@@ -28,12 +28,16 @@ impl Assessment<'_> {
     pub(super) fn expiry(&self, key: KeyIndex, acquire: usize) -> Result<Observation, Obstacle> {
         let serial = self.serial;
         if serial.ttl(key).is_none() {
-            return self.require_no_deadline(key, acquire).map(|()| Observation::Inapplicable);
+            return self
+                .require_no_deadline(key, acquire)
+                .map(|()| Observation::Inapplicable(Precondition::Ttl));
         }
         let writes = self.protected_writes(key);
+        if writes.is_empty() {
+            return Ok(Observation::Inapplicable(Precondition::ProtectedWrite));
+        }
         let last = writes.iter().rfind(|step| !serial.step(**step).statement.is_commit());
         let mut passes = Passes::default();
-        passes.safeguard.has_no_write = writes.is_empty();
 
         // A write that is rejected after the rival's may still be accepted before it.
         let mut contested = BTreeSet::from_iter(last.copied());

@@ -1,8 +1,6 @@
 //! The experiments on how a lock ends: by the wrong client, or not at all.
 
-use std::ops::Range;
-
-use super::{Assessment, Observation, Obstacle, Safeguard};
+use super::{Assessment, Observation, Obstacle, Precondition, Safeguard};
 use crate::app::model::lock_watch::{KeyIndex, KeyState};
 
 impl Assessment<'_> {
@@ -23,7 +21,9 @@ impl Assessment<'_> {
             return Ok(Observation::Fault(proof));
         }
         if self.serial.ttl(key).is_none() {
-            return self.require_no_deadline(key, acquire).map(|()| Observation::Inapplicable);
+            return self
+                .require_no_deadline(key, acquire)
+                .map(|()| Observation::Inapplicable(Precondition::Ttl));
         }
 
         let deleted = self.without_key(acquire)?;
@@ -81,34 +81,5 @@ impl Assessment<'_> {
         let attempts = kept.during_pause(0).filter(|step| kept.names(*step, key));
         let is_unread = attempts.map(|step| kept.step(step)).all(|it| it.is_refused_lock());
         if is_unread { Ok(()) } else { Err(Obstacle::Timestamp) }
-    }
-
-    /// ```text
-    /// A: SET lock NX, UPDATE, DEL lock
-    /// B:                               SET lock NX, SELECT -> sold out
-    /// ```
-    pub(super) fn leak(&self, key: KeyIndex) -> Observation {
-        let serial = self.serial;
-        let second = self.holder_steps..serial.steps().end;
-        let Some(acquire) = second.clone().rfind(|step| serial.creates(*step, key)) else {
-            return Observation::Inapplicable;
-        };
-        let rival = self.study.holder.other();
-        let is_refused = !serial.run.outcome.succeeded.contains(&rival);
-        // A repeat may return early with the status of a success, and so may a job.
-        let is_repeat = self.baseline.operations.has_one_operation();
-        let is_kept = serial.after(second.end - 1, key).exists();
-        let writes = |steps: Range<usize>| {
-            steps.filter(|it| self.is_work(serial.run, serial.step(*it))).count()
-        };
-        if is_kept && (is_refused || is_repeat) {
-            let mut proof = serial.proof(acquire, key);
-            proof.context.insert(serial.index(second.end - 1));
-            Observation::Fault(proof)
-        } else if is_refused || is_repeat && writes(acquire + 1..second.end) == 0 {
-            Observation::Holds(Safeguard::default())
-        } else {
-            Observation::Inapplicable
-        }
     }
 }
