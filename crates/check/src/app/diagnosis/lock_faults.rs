@@ -9,7 +9,11 @@ use crate::{
             locks::Proof,
             outcome::Run,
         },
-        model::{statement::sql_facts::Kind, step::Step, verdict::LockFault},
+        model::{
+            statement::sql_facts::Kind,
+            step::{Step, StepIndex},
+            verdict::LockFault,
+        },
     },
     engine::redis_command::KeyId,
 };
@@ -50,7 +54,7 @@ pub(crate) fn diagnose(
             matches!(it.kind, DiffKind::Changed { .. }) != (it.source == Source::Redis),
         )
     });
-    let diagnosis = Diagnosis {
+    let mut diagnosis = Diagnosis {
         culprits: vec![proof.culprit],
         steps: proof.context.iter().copied().chain([proof.culprit]).collect(),
         differences,
@@ -62,10 +66,27 @@ pub(crate) fn diagnose(
         LockFault::NoTtl => LockFix::TtlWithAcquire,
         LockFault::LockLeak => LockFix::ReleaseAlways,
     };
+    if let Some(read) = read_to_change(fix, proof.culprit, key, run) {
+        diagnosis.culprits.insert(0, read);
+        diagnosis.steps.insert(read);
+    }
     let conditions = &run.lock_watch.conditions;
     let has_expired = conditions.expiring.iter().any(|index| conditions.keys[*index] == *key);
     let is_real_time = proof.is_real_time;
     (diagnosis, LockDiagnosis { key: key.clone(), fault, fix, has_expired, is_real_time })
+}
+
+/// A lock in the database goes at the read that has led to the stale write.
+fn read_to_change(fix: LockFix, write: StepIndex, key: &KeyId, run: &Run) -> Option<StepIndex> {
+    let own = || run.answered().filter(|step| run.steps[*step].slot == run.steps[write].slot);
+    let is_written =
+        |table: &String| own().any(|step| run.steps[step].statement.target.as_ref() == Some(table));
+    let reads = own().take_while(|step| *step != write).filter(|step| {
+        run.steps[*step].is_read() && run.steps[*step].statement.tables.iter().any(is_written)
+    });
+    let acquire = own().find(|step| run.steps[*step].statement.keys.contains(&key.1));
+    let first_under_lock = reads.min_by_key(|read| Some(*read) < acquire);
+    first_under_lock.filter(|_| matches!(fix, LockFix::RowLock | LockFix::AdvisoryLock))
 }
 
 fn expiry_fix(Diagnosis { differences, .. }: &Diagnosis, write: &Step, run: &Run) -> LockFix {

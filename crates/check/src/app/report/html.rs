@@ -12,7 +12,7 @@ use crate::{
         report::{
             content::{
                 Conclusion, Content, DifferenceContent, FindingContent, Line,
-                locks::{LockContent, Status},
+                locks::{CheckContent, LockContent, Status},
                 only_request,
             },
             lock_content, overview,
@@ -156,7 +156,7 @@ fn locks(locks: &[LockContent]) -> Markup {
             @for lock in locks {
                 h3 { code { (lock.key) } ", " (lock.description()) }
                 dl.facts {
-                    @for check in &lock.checks {
+                    @for check in lock.checks.iter().flat_map(CheckContent::occurrences) {
                         dt { code { (check.id) } span class=(class(check.status)) { (check.status.to_string().to_uppercase()) } }
                         dd {
                             (check.text)

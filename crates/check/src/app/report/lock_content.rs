@@ -54,13 +54,44 @@ fn status(check: &LockCheck) -> Status {
     }
 }
 
+/// The worst result. Each operation has its own line and numbers, so only equal ones are merged.
 fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Option<CheckContent> {
+    let worst = status(checks.first()?);
+    let mut groups: Vec<(CheckContent, BTreeSet<String>)> = Vec::new();
+    let mut operations = BTreeSet::new();
+    for check in checks.iter().filter(|check| status(check) == worst) {
+        let content = occurrence(result, id, check)?;
+        let pair = &result.pairs[check.pair].baseline.operations;
+        let name =
+            if pair.has_one_operation() { check.operation.clone() } else { Some(pair.name()) };
+        operations.extend(check.operation.clone());
+        let is_same =
+            |known: &CheckContent| known.text == content.text && known.place() == content.place();
+        match groups.iter_mut().find(|(known, _)| is_same(known)) {
+            Some((known, names)) => {
+                known.operations.extend(content.operations);
+                names.extend(name);
+            }
+            None => groups.push((content, BTreeSet::from_iter(name))),
+        }
+    }
+    let has_names = result.project.operations().len() > 1 && worst != Status::NotApplicable;
+    let mut contents = groups.into_iter().map(|(mut content, names)| {
+        if has_names {
+            content.text = format!("In {}: {}", list(Vec::from_iter(names)), content.text);
+        }
+        content
+    });
+    let first = contents.next()?;
+    Some(CheckContent { operations, others: contents.collect(), ..first })
+}
+
+fn occurrence(result: &CheckResult<'_>, id: LockFault, check: &LockCheck) -> Option<CheckContent> {
     let project = result.project;
-    let worst = checks.first()?;
-    let pair = &result.pairs[worst.pair].baseline.operations;
-    let finding = worst.finding.as_ref().map(|finding| finding_content::finding(finding, pair));
+    let pair = &result.pairs[check.pair].baseline.operations;
+    let finding = check.finding.as_ref().map(|finding| finding_content::finding(finding, pair));
     let difference = finding.as_ref().and_then(|it| Some(it.differences.first()?.summary.clone()));
-    let mut text = match &worst.result {
+    let text = match &check.result {
         Ok(Observation::Fault(_)) => {
             let FindingContent { summary, lock_remark, .. } = finding.as_ref()?;
             let remark = lock_remark.iter().map(|it| format!(" {it}"));
@@ -71,21 +102,13 @@ fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Optio
         Ok(Observation::Inapplicable(lacking)) => lock_wording::inapplicable(*lacking).to_owned(),
         Err(obstacle) => lock_wording::obstacle(obstacle, project),
     };
-    let alike = checks.iter().filter(|check| status(check) == status(worst));
-    let operations = BTreeSet::from_iter(alike.filter_map(|check| check.operation.clone()));
-    if project.operations().len() > 1 && (finding.is_some() || worst.result.is_err()) {
-        let names = match pair.has_one_operation() {
-            true => list(operations.iter().cloned().collect()),
-            false => pair.name(),
-        };
-        text = format!("In {names}: {text}");
-    }
-    let fix = finding.as_ref().and_then(|it| it.fix.as_ref()).filter(|_| worst.is_fault());
+    let fix = finding.as_ref().and_then(|it| it.fix.as_ref()).filter(|_| check.is_fault());
     let culprit = finding.as_ref().and_then(FindingContent::culprit);
     Some(CheckContent {
         id,
-        status: status(worst),
-        operations,
+        status: status(check),
+        operations: BTreeSet::from_iter(check.operation.clone()),
+        others: Vec::new(),
         text,
         source: culprit.map(|line| line.source.clone()).unwrap_or_default(),
         fix: fix.map(|fix| fix.text.clone()),

@@ -22,7 +22,9 @@ pub(super) fn write(writer: &mut Writer, locks: &[LockContent]) {
             &format!("{}, {}", lock.key, lock.description()),
             Style::new(),
         );
-        for checks in lock.checks.chunk_by(|one, other| one.text == other.text) {
+        for checks in lock.checks.chunk_by(|one, other| {
+            one.text == other.text && one.others.is_empty() && other.others.is_empty()
+        }) {
             write_checks(writer, checks);
         }
     }
@@ -34,7 +36,7 @@ pub(super) fn write(writer: &mut Writer, locks: &[LockContent]) {
 
 /// They all have the same text.
 fn write_checks(writer: &mut Writer, checks: &[CheckContent]) {
-    let check @ CheckContent { status, text, .. } = &checks[0];
+    let check @ CheckContent { status, .. } = &checks[0];
     let ids = Vec::from_iter(checks.iter().map(|check| check.id.to_string())).join(", ");
     let style = match status {
         Status::Fault => AnsiColor::Red.on_default(),
@@ -44,7 +46,13 @@ fn write_checks(writer: &mut Writer, checks: &[CheckContent]) {
     if *status == Status::Fault && check.is_required {
         return writer.paragraph(INDENT, &format!("{ids}: {status}. See above."), style);
     }
-    writer.wrapped(INDENT, 2 * INDENT, &format!("{ids}: {status}. {text}"), style);
+    for occurrence @ CheckContent { text, .. } in check.occurrences() {
+        writer.wrapped(INDENT, 2 * INDENT, &format!("{ids}: {status}. {text}"), style);
+        write_evidence(writer, occurrence);
+    }
+}
+
+fn write_evidence(writer: &mut Writer, check: &CheckContent) {
     if let Some(place) = check.place() {
         steps_text::write_origin(writer, 2 * INDENT, &format!("At {place}"));
     }

@@ -12,6 +12,7 @@ use tokio_util::sync::CancellationToken;
 
 use crate::{
     app::{
+        diagnosis::lock_faults,
         judge::{
             baseline::Baseline,
             locks::{Observation, Obstacle, TrialRun, stale_holder::data_harm},
@@ -144,9 +145,12 @@ fn blamed_steps(
         if let Some(acquire) = lock.acquire.filter(|_| located.insert(lock_name(&lock.key))) {
             steps.entry(0).or_default().push(acquire);
         }
-        for observation in lock.results.values().flatten() {
-            if let Observation::Fault(proof) | Observation::Leftover(proof) = observation {
-                steps.entry(proof.run).or_default().push(proof.culprit);
+        for (fault, observation) in &lock.results {
+            if let Ok(Observation::Fault(proof) | Observation::Leftover(proof)) = observation
+                && let Ok(run) = &result.evidence.study.runs[proof.run].run
+            {
+                let (diagnosis, _) = lock_faults::diagnose(&lock.key, *fault, proof, run);
+                steps.entry(proof.run).or_default().extend(diagnosis.culprits);
             }
         }
     }

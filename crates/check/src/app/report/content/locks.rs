@@ -1,6 +1,6 @@
 //! What a report says about each Redis lock.
 
-use std::{collections::BTreeSet, time::Duration};
+use std::{collections::BTreeSet, iter, time::Duration};
 
 use serde::Serialize;
 
@@ -46,6 +46,8 @@ pub(in crate::app::report) struct CheckContent {
     pub text: String,
     pub source: Vec<SourceLine>,
     pub fix: Option<String>,
+    /// Further operations with this status, if their line or text differs.
+    pub others: Vec<CheckContent>,
     /// Whether a fault is a finding too.
     #[serde(skip)]
     pub is_required: bool,
@@ -68,6 +70,11 @@ impl LockContent {
 }
 
 impl CheckContent {
+    /// This one, and the others.
+    pub(in crate::app::report) fn occurrences(&self) -> impl Iterator<Item = &Self> {
+        iter::once(self).chain(&self.others)
+    }
+
     /// The source line of the blamed step, or else its statement.
     pub(in crate::app::report) fn place(&self) -> Option<String> {
         let line = self.finding.as_ref()?.culprit()?;
