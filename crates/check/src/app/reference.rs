@@ -182,6 +182,9 @@ fn verdict(verdict: Verdict) -> Vec<String> {
         Verdict::LateRelease => "With `--require`: a client deleted another one's Redis lock.",
         Verdict::NoTtl => "With `--require`: a Redis lock had no TTL after some step.",
         Verdict::LockLeak => "With `--require`: a refused client kept a Redis lock.",
+        Verdict::FailOpen => {
+            "With `--require`: a client did not get a Redis lock, and did its work anyway."
+        }
         Verdict::Leftover => "An operation failed, and the data matches no serial run.",
         Verdict::Deadlock => "A deadlock failed an operation, which did not retry.",
         Verdict::Retry => "Running an idempotent operation again changed the outcome.",

@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use parking_lot::Mutex;
 use tokio::time::Duration;
 
-use crate::app::model::statement::parsed::Label;
+use crate::app::model::{statement::parsed::Label, verdict::LockFault};
 
 /// A process runs one check, so this is global.
 static MISSED: Mutex<Option<Duration>> = Mutex::new(None);
@@ -79,10 +79,19 @@ const STALL: Duration = Duration::from_millis(1_200);
 
 /// The least TTL of a lock that must not expire during a run.
 pub(crate) const KEPT_LOCK: Duration = Duration::from_secs(10);
+/// For a client to stop waiting for a lock: usually, and if `--require` names `fail-open`.
+const ACQUIRE: Duration = Duration::from_secs(6);
+const REQUIRED_ACQUIRE: Duration = Duration::from_secs(60);
+/// Before each of its attempts, so that a busy loop stays within the steps that a run may have.
+pub(crate) const ACQUIRE_ATTEMPT: Duration = Duration::from_millis(10);
 /// For all experiments: at least, at most, and with `--require`.
 pub(crate) const LOCKS_MIN: Duration = Duration::from_secs(20);
 pub(crate) const LOCKS_MAX: Duration = Duration::from_secs(60);
 pub(crate) const REQUIRED_LOCKS: Duration = Duration::from_secs(900);
+
+pub(crate) fn acquire(required: &[LockFault]) -> Duration {
+    if required.contains(&LockFault::FailOpen) { REQUIRED_ACQUIRE } else { ACQUIRE }
+}
 
 // Work after the response.
 

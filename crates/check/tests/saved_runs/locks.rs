@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use crate::case::{Case, PROGRAMS, Report};
 
-const ALL: &str = "--require lease-expired,late-release,no-ttl,lock-leak";
+const ALL: &str = "--require lease-expired,late-release,no-ttl,lock-leak,fail-open";
 
 /// As the table has them.
 fn faults(report: &Report) -> String {

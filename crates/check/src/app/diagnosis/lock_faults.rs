@@ -38,6 +38,7 @@ pub(crate) enum LockFix {
     ReleaseByToken,
     TtlWithAcquire,
     ReleaseAlways,
+    StopWithoutLock,
 }
 
 pub(crate) fn diagnose(
@@ -65,6 +66,7 @@ pub(crate) fn diagnose(
         LockFault::LateRelease => LockFix::ReleaseByToken,
         LockFault::NoTtl => LockFix::TtlWithAcquire,
         LockFault::LockLeak => LockFix::ReleaseAlways,
+        LockFault::FailOpen => LockFix::StopWithoutLock,
     };
     if let Some(read) = read_to_change(fix, proof.culprit, key, run) {
         diagnosis.culprits.insert(0, read);

@@ -6,6 +6,7 @@
 
 pub(crate) mod detection;
 mod expiry;
+mod fail_open;
 mod key_trace;
 pub(crate) mod leak;
 mod release;
@@ -29,7 +30,7 @@ use crate::{
         },
         model::{
             ids::Role,
-            lock_watch::{KeyIndex, LockConditions},
+            lock_watch::{AcquireFailure, KeyIndex, LockConditions},
             plan::{Pause, Plan},
             step::StepIndex,
             verdict::LockFault,
@@ -49,6 +50,9 @@ pub(crate) struct LockStudy {
     /// Whether it only watches a serial run, in which a refused operation takes known locks.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_leak_only: bool,
+    /// The keys for which it tests `fail-open`.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub denied: BTreeSet<KeyIndex>,
     /// The first one is the serial run.
     pub runs: Vec<TrialRun>,
 }
@@ -81,10 +85,14 @@ pub(crate) enum Obstacle {
     Unrepeatable,
     /// The replay of a schedule did no harm.
     Unrepeated,
-    /// The harm needs no expiry.
+    /// The harm also occurs in the control run.
     PlainRace,
     /// The lock has no TTL, but may expire by a time in its value.
     Timestamp,
+    /// The rival was still trying to get the lock when its time was up.
+    StillWaiting(AcquireFailure),
+    /// `fail-open` needs two runs of one operation, which take the lock and write themselves.
+    UnequalRivals,
 }
 
 impl Obstacle {
@@ -110,12 +118,16 @@ pub(crate) enum Precondition {
     Ttl,
     ProtectedWrite,
     Refusal,
+    /// An attempt of the rival to get the lock, which another lock may prevent.
+    Contention,
 }
 
 /// What is known of why a lock has no fault.
 #[derive(Clone, Default)]
 pub(crate) struct Safeguard {
     pub rejects_stale_write: bool,
+    /// Whether the rival does its work without the lock.
+    pub works_unlocked: bool,
     /// Whether only the time of a real pause stops the stale holder.
     pub needs_timeout: bool,
     /// How a stale holder ended, if that was not handled.
@@ -157,7 +169,14 @@ struct Assessment<'a> {
 
 impl LockStudy {
     pub(crate) fn new(holder: Role, keys: Vec<KeyId>) -> Self {
-        Self { holder, keys, are_known: false, is_leak_only: false, runs: Vec::new() }
+        Self {
+            holder,
+            keys,
+            are_known: false,
+            is_leak_only: false,
+            denied: BTreeSet::new(),
+            runs: Vec::new(),
+        }
     }
 
     /// Keys that differ only in their ids count as one lock.
@@ -169,7 +188,7 @@ impl LockStudy {
                 key: self.keys[key].clone(),
                 ttl: None,
                 acquire: None,
-                results: self.faults().map(|fault| (fault, Err(obstacle.clone()))).collect(),
+                results: self.faults(key).map(|fault| (fault, Err(obstacle.clone()))).collect(),
             };
             (0..self.keys.len()).map(unknown).collect()
         })
@@ -183,29 +202,32 @@ impl LockStudy {
                 LockFault::LateRelease => assessment.late_release(key, acquire),
                 LockFault::NoTtl => assessment.missing_ttl(key, acquire),
                 LockFault::LockLeak => Ok(leak::observe(assessment.serial, key, baseline)),
+                LockFault::FailOpen => assessment.fail_open(key, acquire),
             };
             Lock {
                 key: self.keys[key].clone(),
                 ttl: assessment.serial.ttl(key),
                 acquire: Some(assessment.serial.index(acquire)),
-                results: self.faults().map(|fault| (fault, result(fault))).collect(),
+                results: self.faults(key).map(|fault| (fault, result(fault))).collect(),
             }
         };
         let keys = assessment.transient_keys().into_iter();
         Ok(keys.filter(|(key, _)| assessment.locks.contains(key)).map(lock).collect())
     }
 
-    fn faults(&self) -> impl Iterator<Item = LockFault> {
+    fn faults(&self, key: KeyIndex) -> impl Iterator<Item = LockFault> {
         LockFault::value_variants().iter().copied().filter(move |fault| match fault {
             LockFault::LockLeak => true,
             _ if self.is_leak_only => false,
             LockFault::LeaseExpired => true,
             LockFault::LateRelease | LockFault::NoTtl => !self.are_known,
+            LockFault::FailOpen => self.denied.contains(&key),
         })
     }
 
     fn trial(&self, plan: Plan, expiring: BTreeSet<KeyIndex>) -> Trial {
-        let conditions = LockConditions { keys: self.keys.clone(), expiring, is_real_time: false };
+        let conditions =
+            LockConditions { keys: self.keys.clone(), expiring, ..LockConditions::default() };
         Trial { plan, conditions, is_replay: false }
     }
 

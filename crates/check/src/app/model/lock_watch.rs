@@ -17,6 +17,25 @@ pub(crate) struct LockConditions {
     pub expiring: BTreeSet<KeyIndex>,
     /// Whether that pause lasts until their TTLs end. Otherwise, they are deleted.
     pub is_real_time: bool,
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub denial: Option<Denial>,
+}
+
+/// Keeps the rival from getting a lock during the first pause, which lasts while it tries.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct Denial {
+    pub key: KeyIndex,
+    pub failure: AcquireFailure,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize, strum::VariantArray)]
+pub(crate) enum AcquireFailure {
+    /// The lock stays taken until the rival stops waiting.
+    Timeout,
+    /// Each of its commands on the key gets an error reply.
+    Error,
+    /// Those commands lose their connection.
+    Disconnect,
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

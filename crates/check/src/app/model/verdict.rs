@@ -30,6 +30,7 @@ pub(crate) enum Verdict {
     LateRelease,
     NoTtl,
     LockLeak,
+    FailOpen,
     Error,
     Procedure,
     Constraint,
@@ -75,6 +76,7 @@ pub(crate) enum LockFault {
     LateRelease,
     NoTtl,
     LockLeak,
+    FailOpen,
 }
 
 impl From<LockFault> for Verdict {
@@ -84,6 +86,7 @@ impl From<LockFault> for Verdict {
             LockFault::LateRelease => Self::LateRelease,
             LockFault::NoTtl => Self::NoTtl,
             LockFault::LockLeak => Self::LockLeak,
+            LockFault::FailOpen => Self::FailOpen,
         }
     }
 }

@@ -398,7 +398,9 @@ fn describe_harm(
                 .to_owned(),
         ),
         Verdict::Order => ("Order", format!("with B first, {}", first.unwrap_or_default())),
-        Verdict::LateRelease | Verdict::NoTtl | Verdict::LockLeak => ("Lock", String::new()),
+        Verdict::LateRelease | Verdict::NoTtl | Verdict::LockLeak | Verdict::FailOpen => {
+            ("Lock", String::new())
+        }
         Verdict::Reply if harm.ambiguity == Some(Ambiguity::SplitWork) => {
             let reply = first.map(|it| format!(", and {it}")).unwrap_or_default();
             ("Reply", format!("each operation did only a part of the work{reply}"))

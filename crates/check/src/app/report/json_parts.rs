@@ -97,6 +97,7 @@ fn claim(verdict: Verdict) -> String {
         Verdict::LateRelease => "no client deletes the Redis lock of another",
         Verdict::NoTtl => "a Redis lock always has a TTL",
         Verdict::LockLeak => "a refused client releases its Redis lock",
+        Verdict::FailOpen => "a client that does not get a Redis lock does no harm",
         Verdict::Error => "no operation ends with an error that no serial run has",
         Verdict::Procedure => "every round trip can be paused",
         Verdict::Constraint => {

@@ -97,7 +97,7 @@ fn occurrence(result: &CheckResult<'_>, id: LockFault, check: &LockCheck) -> Opt
             let remark = lock_remark.iter().map(|it| format!(" {it}"));
             format!("{}.{}", lock_wording::capitalized(summary), String::from_iter(remark))
         }
-        Ok(Observation::Leftover(_)) => lock_wording::leftover(&difference?),
+        Ok(Observation::Leftover(_)) => lock_wording::leftover(id, &difference?),
         Ok(Observation::Holds(safeguard)) => lock_wording::safeguard(id, safeguard, project),
         Ok(Observation::Inapplicable(lacking)) => lock_wording::inapplicable(*lacking).to_owned(),
         Err(obstacle) => lock_wording::obstacle(obstacle, project),

@@ -7,11 +7,13 @@ use crate::{
         model::{
             encoding,
             lock_name::{masked_lock_name, prefix_pattern},
+            lock_watch::AcquireFailure,
             statement::dialect::Dialect,
             verdict::LockFault,
         },
         project::settings::Project,
         results::finding::Finding,
+        waits,
     },
     engine::{
         flags::{seconds, shell_words},
@@ -52,20 +54,27 @@ pub(super) fn fault(
     project: &Project,
 ) -> (&'static str, String) {
     let key = key(&lock.key, project);
+    let result = difference.unwrap_or_else(|| match run.outcome.violation {
+        Some(_) => "a query of --invariant returns rows".to_owned(),
+        None if harm.serial_successes.len() < 2 => {
+            "both do the work, though the second should be refused".to_owned()
+        }
+        None => "the data matches no serial run".to_owned(),
+    });
     match lock.fault {
-        LockFault::LeaseExpired => {
-            let result = difference.unwrap_or_else(|| match run.outcome.violation {
-                Some(_) => "a query of --invariant returns rows".to_owned(),
-                None if harm.serial_successes.len() < 2 => {
-                    "both do the work, though the second should be refused".to_owned()
-                }
-                None => "the data matches no serial run".to_owned(),
-            });
+        LockFault::LeaseExpired => (
+            "Expired lock",
+            format!("if the holder pauses until {key} expires, another client gets in: {result}"),
+        ),
+        LockFault::FailOpen => {
+            let occasion = match run.lock_watch.conditions.denial.map(|it| it.failure) {
+                Some(AcquireFailure::Error) => "gets an error from Redis when it asks",
+                Some(AcquireFailure::Disconnect) => "loses its connection when it asks",
+                Some(AcquireFailure::Timeout) | None => "gives up waiting",
+            };
             (
-                "Expired lock",
-                format!(
-                    "if the holder pauses until {key} expires, another client gets in: {result}"
-                ),
+                "Fail-open lock",
+                format!("a client that {occasion} for {key} goes on without the lock: {result}"),
             )
         }
         LockFault::LateRelease if lock.has_expired => (
@@ -104,7 +113,7 @@ pub(super) fn remark(lock: &LockDiagnosis, project: &Project) -> Option<String> 
             "If that is a deliberate delay, pass {}.",
             ignore_flag(&lock.key, project)
         )),
-        LockFault::LateRelease | LockFault::NoTtl => None,
+        LockFault::LateRelease | LockFault::NoTtl | LockFault::FailOpen => None,
     }
 }
 
@@ -129,15 +138,23 @@ pub(super) fn fix(fix: LockFix, dialect: Dialect) -> &'static str {
         LockFix::TtlWithAcquire => {
             "Set the TTL in the command that writes the key: `SET key token NX PX ttl`."
         }
+        LockFix::StopWithoutLock => {
+            "Stop if the acquire does not succeed, whether the lock is busy, the wait times out or Redis fails."
+        }
         LockFix::ReleaseAlways => {
             "Release the lock on every path after a successful acquire, as in a `finally` block."
         }
     }
 }
 
-pub(super) fn leftover(difference: &str) -> String {
+pub(super) fn leftover(fault: LockFault, difference: &str) -> String {
+    let occasion = if fault == LockFault::FailOpen {
+        "A client goes on without the lock, and"
+    } else {
+        "If the lock expires,"
+    };
     format!(
-        "If it expires, the data differs from a serial run: {difference}. No run can tell whether that is harmless, as an audit row or a cache would be."
+        "{occasion} the data differs from a serial run: {difference}. No run can tell whether that is harmless, as an audit row or a cache would be."
     )
 }
 
@@ -149,6 +166,12 @@ pub(super) fn safeguard(fault: LockFault, safeguard: &Safeguard, project: &Proje
         LockFault::NoTtl => "The key always had a TTL, so it expires if its holder crashes.",
         LockFault::LockLeak => {
             "A refused client released the lock. An exception under the lock was not tried."
+        }
+        LockFault::FailOpen if safeguard.works_unlocked => {
+            "A client that did not get the lock went on without it, but the compared data stayed right."
+        }
+        LockFault::FailOpen => {
+            "No client finished the work without the lock when it was busy, Redis returned an error, or the connection was lost."
         }
         LockFault::LeaseExpired => match safeguard {
             Safeguard { needs_timeout: true, .. } => {
@@ -173,6 +196,7 @@ pub(super) fn inapplicable(lacking: Precondition) -> &'static str {
         Precondition::ProtectedWrite => {
             "No holder wrote any compared data, so there was nothing to test. Also check a request that writes under the lock."
         }
+        Precondition::Contention => "The second client stopped before it asked for this lock.",
         Precondition::Refusal => {
             "No run had a client that was refused while it held the lock. To test that, also record a refused request."
         }
@@ -193,6 +217,23 @@ pub(super) fn obstacle(obstacle: &Obstacle, project: &Project) -> String {
         Obstacle::Unrepeatable => "The operation has stopped working, as after a rate limit or an expired session.".to_owned(),
         Obstacle::Unrepeated => "The data was wrong once, but not when the experiment was repeated.".to_owned(),
         Obstacle::PlainRace => "The data is wrong even without this experiment. Fix that race first.".to_owned(),
+        Obstacle::StillWaiting(failure) => still_waiting(*failure, project),
+        Obstacle::UnequalRivals => "This experiment does not support a lock that protects a job, or that only different operations share.".to_owned(),
         Obstacle::Timestamp => "The key's value has a time, which may serve as its TTL. Test that with `locklab check --ttl`.".to_owned(),
     }
+}
+
+fn still_waiting(failure: AcquireFailure, project: &Project) -> String {
+    let limit = seconds(waits::acquire(&project.required));
+    let client = match failure {
+        AcquireFailure::Timeout => "A client was still waiting for the lock",
+        AcquireFailure::Error => "A client that got errors from Redis had not ended",
+        AcquireFailure::Disconnect => "A client that kept losing its connection had not ended",
+    };
+    let advice = if project.required.contains(&LockFault::FailOpen) {
+        "Limit its wait and its retries for the check"
+    } else {
+        "--require fail-open waits longer"
+    };
+    format!("{client} after {limit}, so what it does on giving up is unknown. {advice}.")
 }

@@ -1,5 +1,6 @@
 //! The operations and workers of one run, as actors of the scheduler.
 
+mod lock_denial;
 mod lock_keys;
 mod queue_jobs;
 pub(crate) mod request_or_command;
@@ -117,6 +118,8 @@ pub(crate) struct Actors<'a, 'b> {
     has_late_command: bool,
     /// When everything seemed done, in a watched run.
     watched_since: Option<Instant>,
+    /// When Locklab stops waiting for a rival that is denied a lock. Set at its first attempt.
+    denied_until: Option<Instant>,
     /// A worker's entry stays empty.
     pub states: EnumMap<Slot, OperationState>,
     /// The applications that have exited on their own, each with its slot.
@@ -161,6 +164,7 @@ impl<'a, 'b> Actors<'a, 'b> {
             has_late_job: false,
             has_late_command: false,
             watched_since: None,
+            denied_until: None,
             states: Default::default(),
             exited: Vec::new(),
             events: Vec::new(),
@@ -388,6 +392,7 @@ impl<'a, 'b> Actors<'a, 'b> {
         let label = self.traffic.borrow().steps[index].statement.label();
         let count =
             |counts: &BTreeMap<Label, usize>| counts.get(&label).copied().unwrap_or_default();
+        let can_wait = can_wait && !self.is_denied(slot);
         if can_wait && count(&self.repeats[slot]) >= count(&self.timing.occurrences) + POLLS {
             self.record_once(Event::Polled(slot));
             return State::Waiting;
@@ -477,6 +482,11 @@ impl<'a, 'b> Actors<'a, 'b> {
                 self.require_traffic(slot).await?;
                 break;
             }
+            // A wait in the database is for the holder's row, and no longer for its key.
+            let is_in_database =
+                |it: &Step| it.stage == Stage::Sent && it.statement.kind != Kind::Redis;
+            let can_wait = can_wait
+                && (!self.is_denied(slot) || self.find_step(slot, is_in_database).is_some());
             if can_wait && sleep > self.timing.stall() + self.timing.linger {
                 self.states[slot].is_stalled = true;
                 self.record_once(Event::Stalled(slot));
@@ -598,6 +608,7 @@ impl System for Actors<'_, '_> {
             .entry(self.traffic.borrow().steps[index].statement.label())
             .or_default() += 1;
         self.states[slot].is_stalled = false;
+        self.deny_lock(slot, index).await?;
         let keys = self.read_lock_keys().await?;
         self.send(index);
         self.progress += usize::from(self.may_wake_worker(index));

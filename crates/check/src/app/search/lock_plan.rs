@@ -7,7 +7,7 @@ use crate::{
         judge::{
             baseline::Baseline,
             locks::{
-                LockStudy,
+                LockStudy, Observation,
                 detection::{self, Candidates},
                 leak,
             },
@@ -17,7 +17,10 @@ use crate::{
             verdict::LockFault,
         },
         project::{operation::Operation, operation_pair::OperationPair},
-        results::{lock_result::LockSummary, pair_result::PairResult},
+        results::{
+            lock_result::{LockResult, LockSummary},
+            pair_result::PairResult,
+        },
     },
     engine::redis_command::KeyId,
 };
@@ -30,12 +33,15 @@ pub(super) enum Phase {
     /// Watches the remaining refusals, now that the locks are known.
     Leak,
     Expiry,
+    /// It may wait for seconds, and breaks connections.
+    FailOpen,
 }
 
 impl Phase {
     pub(super) fn includes(self, fault: LockFault) -> bool {
         match fault {
             LockFault::LeaseExpired => self == Self::Expiry,
+            LockFault::FailOpen => self == Self::FailOpen,
             LockFault::LateRelease | LockFault::NoTtl | LockFault::LockLeak => true,
         }
     }
@@ -126,6 +132,23 @@ impl LockPlanner {
         studies.retain(|planned| !planned.study.keys.is_empty());
         self.watched.extend(studies.iter().flat_map(|planned| &planned.study.keys).map(lock_name));
         studies
+    }
+
+    /// Selects the keys for which a study tests `fail-open`: each lock once, but in each of its
+    /// operations if that fault is required.
+    pub(super) fn select_denied(&self, LockResult { baseline, evidence }: &mut LockResult<'_>) {
+        let operations = &baseline.operations;
+        let is_required = operations.project.required.contains(&LockFault::FailOpen);
+        let is_due = |key: &KeyId| {
+            let mut earlier =
+                self.lock(key).into_iter().flat_map(|it| &it.checks[LockFault::FailOpen]);
+            earlier.all(|check| {
+                let is_untested = matches!(check.result, Ok(Observation::Inapplicable(_)));
+                operations.has_one_operation() && (is_required || is_untested)
+            })
+        };
+        let study = &mut evidence.study;
+        study.denied = (0..study.keys.len()).filter(|key| is_due(&study.keys[*key])).collect();
     }
 
     fn is_new(&self, key: &KeyId) -> bool {

@@ -18,7 +18,7 @@ use crate::{
             locks::{Observation, Obstacle, TrialRun, stale_holder::data_harm},
             outcome::Run,
         },
-        model::{ids::Role, lock_name::lock_name, step::StepIndex},
+        model::{ids::Role, lock_name::lock_name, lock_watch::AcquireFailure, step::StepIndex},
         project::operation_pair::OperationPair,
         results::lock_result::{LockEvidence, LockResult},
         run::{actors::Conditions, runner::Runner},
@@ -53,7 +53,7 @@ impl<'a> Check<'a> {
         let repairs = Repairs { needs_recovery: is_cut_short, is_cold: false };
         let mut repairs = vec![repairs; self.runners.len()];
         if self.study_locks(&mut repairs, stop).await {
-            let located = unless_stopped(stop, Box::pin(self.locate_locks(&repairs))).await;
+            let located = unless_stopped(stop, Box::pin(self.locate_locks(&mut repairs))).await;
             if let Err(Inconclusive { reason, .. }) = located {
                 context.notify(&format!(
                     "The search for the source lines of locks ended early: {reason}"
@@ -85,6 +85,9 @@ impl<'a> Check<'a> {
                     result.evidence.failure = end.ok().and_then(Result::err).map(|it| it.reason);
                 };
                 for result in &mut pair.locks {
+                    if phase == Phase::FailOpen {
+                        planner.select_denied(result);
+                    }
                     advance(result, None).await;
                     result.summarize(*number, &mut planner.locks);
                 }
@@ -103,9 +106,15 @@ impl<'a> Check<'a> {
         pairs.iter().any(|(_, pair)| !pair.locks.is_empty())
     }
 
-    async fn locate_locks(&mut self, repairs: &[Repairs]) -> Fallible<()> {
-        for (runner, _) in self.runners.iter_mut().zip(repairs).filter(|it| it.1.needs_recovery) {
-            runner.testbed.recover().await?;
+    async fn locate_locks(&mut self, repairs: &mut [Repairs]) -> Fallible<()> {
+        // The runs that follow must send the statements of a process with warm caches.
+        for (pair, Placement { job, calibration }) in self.result.pairs.iter().zip(&self.placements)
+        {
+            if !pair.locks.is_empty() || !pair.findings.is_empty() || repairs[*job].needs_recovery {
+                let runner = &mut self.runners[*job];
+                runner.calibration.clone_from(calibration);
+                repair(runner, &mut repairs[*job], &pair.baseline.operations).await?;
+            }
         }
         let deadline = Instant::now() + self.context.project.lock_time();
         let mut located = BTreeSet::new();
@@ -198,7 +207,12 @@ async fn run_trials<'a>(
                 let locks = trial.conditions.clone();
                 let conditions = Conditions { locks, ..Conditions::default() };
                 let run = runs::run_under(runner, baseline, &trial.plan, &conditions).await;
-                repairs.needs_recovery = run.is_err();
+                // Not every client reconnects.
+                let has_disconnected = trial
+                    .conditions
+                    .denial
+                    .is_some_and(|it| it.failure == AcquireFailure::Disconnect);
+                repairs.needs_recovery = run.is_err() || has_disconnected;
                 let run = run.map_err(|error| error.reason);
                 study.runs.push(TrialRun { trial, run, has_references: false });
             }

@@ -9,7 +9,12 @@ use std::collections::BTreeSet;
 
 use super::{Assessment, Observation, Obstacle, Precondition, Proof, Safeguard, Trial, detection};
 use crate::app::{
-    model::{lock_watch::KeyIndex, plan::Pause, step::Step, verdict::LockFault},
+    model::{
+        lock_watch::{KeyIndex, KeyState},
+        plan::Pause,
+        step::Step,
+        verdict::LockFault,
+    },
     project::accepted::Fingerprint,
     waits,
 };
@@ -32,7 +37,7 @@ impl Assessment<'_> {
                 .require_no_deadline(key, acquire)
                 .map(|()| Observation::Inapplicable(Precondition::Ttl));
         }
-        let writes = self.protected_writes(key);
+        let writes = self.protected_writes(key, KeyState::has_ttl);
         if writes.is_empty() {
             return Ok(Observation::Inapplicable(Precondition::ProtectedWrite));
         }
@@ -62,12 +67,18 @@ impl Assessment<'_> {
         Ok(passes.leftover.map_or(Observation::Holds(passes.safeguard), Observation::Leftover))
     }
 
-    fn protected_writes(&self, key: KeyIndex) -> Vec<usize> {
+    /// The writes to pause before, while the lock is in a state that `is_held` selects.
+    pub(super) fn protected_writes(
+        &self,
+        key: KeyIndex,
+        is_held: fn(KeyState) -> bool,
+    ) -> Vec<usize> {
         let serial = self.serial;
         let keys = self.namesakes(key);
-        let leased = (0..self.holder_steps).filter(|step| !self.leases(*step).is_disjoint(&keys));
+        let held = (0..self.holder_steps)
+            .filter(|step| keys.iter().any(|key| is_held(serial.before(*step, *key))));
         let mut writes =
-            Vec::from_iter(leased.filter(|it| self.is_write(serial.run, serial.step(*it))));
+            Vec::from_iter(held.filter(|it| self.is_write(serial.run, serial.step(*it))));
         let last = writes.last().copied();
         writes.retain(|step| serial.pause(*step).occurrence < ROUNDS_MAX || Some(*step) == last);
         writes

@@ -27,21 +27,34 @@ pub(crate) fn data_harm(baseline: &Baseline<'_>, run: &Run) -> Option<Harm> {
 }
 
 impl Assessment<'_> {
-    /// A fault: the holder wrote after its pause, both did their work, and no serial order has that
-    /// data. An outside call and a violated invariant also count if the holder was then refused.
+    /// The double work after another client has acquired the lock.
     pub(super) fn stale_work(
         &self,
         trace: KeyTrace<'_>,
         key: KeyIndex,
     ) -> Result<Option<Proof>, Obstacle> {
-        let stale = self.stale_writes(trace, key);
         let has_handover = (trace.during_pause(0).start..trace.steps().end)
             .any(|step| self.locks.iter().any(|lock| trace.creates(step, *lock)));
-        if !has_handover || stale.is_empty() && trace.run.outcome.violation.is_none() {
+        if has_handover {
+            self.double_work(trace, key, &self.credited(trace, key))
+        } else {
+            Ok(None)
+        }
+    }
+
+    /// A fault: the holder wrote after its pause, both did their work, and no serial order has that
+    /// data. An outside call and a violated invariant also count if the holder was then refused.
+    pub(super) fn double_work(
+        &self,
+        trace: KeyTrace<'_>,
+        key: KeyIndex,
+        run: &Run,
+    ) -> Result<Option<Proof>, Obstacle> {
+        let stale = self.stale_writes(trace, key);
+        if stale.is_empty() && trace.run.outcome.violation.is_none() {
             return Ok(None);
         }
-        let run = self.credited(trace, key);
-        let Some(mut harm) = self.harm(trace, &run)?.filter(|it| it.verdict != Verdict::Cache)
+        let Some(mut harm) = self.harm(trace, run)?.filter(|it| it.verdict != Verdict::Cache)
         else {
             return Ok(None);
         };
@@ -74,7 +87,7 @@ impl Assessment<'_> {
         Ok(harm.filter(|it| !it.differences.is_empty()).map(|harm| self.proof(trace, key, harm)))
     }
 
-    fn harm(&self, trace: KeyTrace<'_>, run: &Run) -> Result<Option<Harm>, Obstacle> {
+    pub(super) fn harm(&self, trace: KeyTrace<'_>, run: &Run) -> Result<Option<Harm>, Obstacle> {
         match data_harm(self.baseline, run) {
             Some(_) if !self.study.runs[trace.number].has_references => {
                 Err(Obstacle::MissingReferences(trace.number, Box::new(run.clone())))
@@ -84,7 +97,7 @@ impl Assessment<'_> {
     }
 
     /// Blames the paused write, or the first one of its transaction.
-    fn proof(&self, trace: KeyTrace<'_>, key: KeyIndex, harm: Harm) -> Proof {
+    pub(super) fn proof(&self, trace: KeyTrace<'_>, key: KeyIndex, harm: Harm) -> Proof {
         let resumed = trace.during_pause(0).end.min(trace.steps().end - 1);
         let paused = trace.step(resumed);
         let work =
@@ -113,7 +126,7 @@ impl Assessment<'_> {
     }
 
     /// The run as one with an expiry, in which a holder that did its work counts as a success.
-    fn credited(&self, trace: KeyTrace<'_>, key: KeyIndex) -> Run {
+    pub(super) fn credited(&self, trace: KeyTrace<'_>, key: KeyIndex) -> Run {
         let holder = self.study.holder;
         let own = self.work(trace.run, holder);
         let is_work_of_refusal = self.baseline.serial.iter().any(|serial| {

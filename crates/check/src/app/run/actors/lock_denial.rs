@@ -1,0 +1,68 @@
+//! Makes the acquire of a paused holder's rival fail.
+
+use tokio::time::{self, Instant};
+
+use super::Actors;
+use crate::{
+    app::{
+        model::{
+            history::Event,
+            ids::Slot,
+            lock_watch::{AcquireFailure, Denial},
+            step::{Stage, StepIndex, Tampering},
+        },
+        waits,
+    },
+    engine::inconclusive::Fallible,
+};
+
+/// A client that reconnects and sends its command again, as ioredis does, would never end.
+const DISCONNECTS_MAX: usize = 25;
+
+impl Actors<'_, '_> {
+    /// Whether the holder must stay paused, although this actor polls or sleeps.
+    pub(super) fn is_denied(&self, slot: Slot) -> bool {
+        self.denied_until.is_some_and(|end| Instant::now() < end) && self.has_paused_rival(slot)
+    }
+
+    fn has_paused_rival(&self, slot: Slot) -> bool {
+        let steps = &self.traffic.borrow().steps;
+        slot.is_operation()
+            && self.events.iter().any(|event| match *event {
+                Event::Paused(step) => steps[step].stage == Stage::Held && steps[step].slot != slot,
+                _ => false,
+            })
+    }
+
+    /// Applies the run's denial to a step that is about to be sent.
+    pub(super) async fn deny_lock(&mut self, slot: Slot, index: StepIndex) -> Fallible<()> {
+        let locks = &self.conditions.locks;
+        let Some(Denial { key, failure }) = locks.denial else { return Ok(()) };
+        let names_key =
+            self.traffic.borrow().steps[index].statement.keys.contains(&locks.keys[key].1);
+        if !names_key || !self.has_paused_rival(slot) {
+            return Ok(());
+        }
+        if let (None, Some(redis)) = (self.denied_until, &mut self.testbed.redis) {
+            let limit = waits::acquire(&self.operations.project.required);
+            self.denied_until = Some(Instant::now() + limit);
+            self.deadline += limit;
+            let kept = limit + waits::KEPT_LOCK;
+            for key in &locks.keys {
+                if redis.ttl(key).await?.is_some_and(|ttl| ttl < kept) {
+                    redis.set_ttl(key, kept).await?;
+                }
+            }
+        }
+        time::sleep(waits::ACQUIRE_ATTEMPT).await;
+        let tampered =
+            self.traffic.borrow().steps.iter().filter(|it| it.tampering.is_some()).count();
+        match failure {
+            AcquireFailure::Timeout => {}
+            AcquireFailure::Error => self.testbed.gate().tamper(index, Tampering::Reject),
+            AcquireFailure::Disconnect if tampered >= DISCONNECTS_MAX => {}
+            AcquireFailure::Disconnect => self.testbed.gate().tamper(index, Tampering::LoseReply),
+        }
+        Ok(())
+    }
+}
