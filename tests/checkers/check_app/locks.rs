@@ -58,3 +58,14 @@ async fn an_unknown_fault_gets_the_valid_ones() {
         "{output}"
     );
 }
+
+#[tokio::test]
+#[ignore = "slow"]
+#[cfg(feature = "slow-tests")]
+async fn a_request_that_does_not_replay_names_the_leaked_advisory_lock() {
+    let setup = r#"--setup 'psql -c "CREATE TABLE payouts (amount int)"'"#;
+    let flags = format!("--json --record {setup} --serve 'python locks/advisory_pool.py'");
+    let (code, report) = report(check_app(&format!("{flags} -- ./post.sh /pay"))).await;
+    let reason = report["reason"].as_str().unwrap();
+    assert!(code == 2 && reason.contains("pg_try_advisory_lock(7)` was still held"), "{reason}");
+}

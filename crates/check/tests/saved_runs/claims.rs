@@ -159,7 +159,7 @@ impl Schedule {
             {
                 self.any(|step| is_lock(step) && self.after(step).any(Step::is_write))
             }
-            () if says("failed after an earlier step") => {
+            () if says("failed after an earlier step") || says("its client timed out") => {
                 self.any(|step| step.has_effect() && self.failed.contains(&step.actor))
             }
             () if says("The write failed") => {

@@ -46,6 +46,9 @@ pub(crate) enum Anomaly {
     /// An operation did not get a lock, and ended with an unhandled error.
     #[strum(to_string = "Busy lock")]
     BusyLock,
+    /// An operation stopped waiting for a write and reported a failure, but the write took effect.
+    #[strum(to_string = "Client timeout")]
+    ClientTimeout,
     /// A guarded write or a try-lock was turned down, and the code went on.
     #[strum(to_string = "Unchecked result")]
     UncheckedResult,
@@ -175,6 +178,9 @@ pub(super) fn refine(
     run: FailedRun<'_>,
     detected: Option<Anomaly>,
 ) -> Option<(Anomaly, Explanation)> {
+    if let Some(explanation) = failures::client_timeout(run) {
+        return Some((Anomaly::ClientTimeout, explanation));
+    }
     let busy = || Some((Anomaly::BusyLock, locks::unhandled_refusal(run)?));
     let aborted = || Some((Anomaly::MissingRetry, deadlock::missing_retry(run)?));
     match (run.harm.verdict, detected) {

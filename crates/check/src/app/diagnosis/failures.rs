@@ -10,12 +10,13 @@ use crate::app::{
         graph::DependencyKind,
     },
     model::{
+        history::Event,
         ids::{Role, Slot},
         statement::{
             parsed::Statement,
             sql_facts::{Kind, Verb},
         },
-        step::{StepIndex, Tampering},
+        step::{Step, StepIndex, Tampering},
         table,
     },
 };
@@ -182,4 +183,33 @@ pub(super) fn overlapping_calls(FailedRun { timeline, .. }: FailedRun<'_>) -> Op
         let explanation = Explanation::new(cause, Advice::Serializable).at(&[call]).beside([first]);
         Some(Explanation { hides_cycle: true, ..explanation.trying([Candidate::Serializable]) })
     })
+}
+
+/// The operation stopped waiting for a write, which then took effect.
+///
+/// ```text
+/// A: GET stock, (its SET is held), 503,               SET stock
+/// B:                                    …, SET stock
+/// ```
+pub(super) fn client_timeout(run: FailedRun<'_>) -> Option<Explanation> {
+    let timeline = run.timeline;
+    let is_awaited = |step: &Step| {
+        let serial = run.serial.iter().flat_map(|serial| serial.steps_of(step.role()));
+        serial
+            .filter(|it| it.statement.label() == step.statement.label())
+            .any(|it| !it.follows_response)
+    };
+    let write = timeline.all().find(|&step| {
+        timeline.run.events.contains(&Event::Paused(step))
+            && timeline[step].follows_response
+            && timeline.has_failed(step)
+            && timeline.is_lasting(step)
+            && is_awaited(&timeline[step])
+    })?;
+    let cause = format!(
+        "{} reported a failure while Locklab held its write, probably because its client timed out, but the write still took effect.",
+        timeline.actor(write)
+    );
+    let explanation = Explanation::new(cause, None).at(&[write]).beside(timeline.twin(write));
+    Some(Explanation { hides_cycle: true, ..explanation })
 }

@@ -116,14 +116,21 @@ pub(super) fn unhandled_refusal(run: FailedRun<'_>) -> Option<Explanation> {
     let lock = timeline.all().rfind(|step| {
         timeline.run.outcome.errors.contains_key(&timeline[*step].role()) && is_busy(*step)
     })?;
-    // What it sends first when it holds the lock.
+    // What it writes first when it holds the lock. A further read may only look for the result.
     let Step { slot, statement, .. } = &timeline[lock];
     let protected = run.serial.map(|serial| {
-        let labels = serial.steps_of(slot.role()).map(|step| step.statement.label());
-        labels.skip_while(|label| *label != statement.label()).nth(1)
+        let own = serial.steps_of(slot.role()).map(|step| &step.statement);
+        let mut later = own.skip_while(|it| it.label() != statement.label()).skip(1);
+        later
+            .find(|it| it.may_change() && it.keys.is_disjoint(&statement.keys))
+            .map(Statement::label)
     });
     let goes_on = timeline.after(lock).map(|step| &timeline[step]).any(|later| {
-        later.reply.conflict().is_some() || protected.contains(&Some(later.statement.label()))
+        let is_granted =
+            later.statement.label() == statement.label() && is_same_lock(&timeline[lock], later);
+        is_granted
+            || later.reply.conflict().is_some()
+            || protected.contains(&Some(later.statement.label()))
     });
     let holder = timeline.of_others(lock).find(|it| is_same_lock(&timeline[lock], &timeline[*it]));
     let cause = format!("{slot} found the lock taken, and ended with an error.");

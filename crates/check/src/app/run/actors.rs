@@ -48,6 +48,9 @@ use crate::{
 /// An actor that sends a statement this much more often than in any serial run polls for a lock.
 const POLLS: usize = 3;
 
+/// In the reason why a run did not end.
+pub(crate) const WAITS_FOR_ADVISORY_LOCK: &str = "waits for an advisory lock";
+
 /// How soon the second operation of a serial run follows the first.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub(crate) enum Pace {
@@ -300,7 +303,12 @@ impl<'a, 'b> Actors<'a, 'b> {
                 let name = self.operations.title(slot);
                 match traffic.steps.iter().rfind(|it| it.slot == slot && it.stage > Stage::Held) {
                     Some(step) if step.stage == Stage::Sent => {
-                        format!("{name} waits in `{}`", step.statement.text)
+                        let waits = if step.statement.is_advisory_lock() {
+                            WAITS_FOR_ADVISORY_LOCK
+                        } else {
+                            "waits"
+                        };
+                        format!("{name} {waits} in `{}`", step.statement.text)
                     }
                     Some(step) => format!("{name} last sent `{}`", step.statement.text),
                     None => format!("{name} has sent no statement"),

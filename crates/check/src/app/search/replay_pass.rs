@@ -16,7 +16,11 @@ use crate::{
             operation::Operation, operation_pair::OperationPair, recorded_request::RecordedRequest,
         },
         recording::selection::{Selection, WrittenTables},
-        run::{actors::Conditions, calibration::Calibration, runner::Runner},
+        run::{
+            actors::{Conditions, WAITS_FOR_ADVISORY_LOCK},
+            calibration::Calibration,
+            runner::Runner,
+        },
         waits,
     },
     engine::{
@@ -34,6 +38,10 @@ enum Cause {
         to_string = "Only the process that served the recording accepts it, so that process keeps sessions or other state in its memory. Store sessions in the database, in Redis or in a cookie: in Gitea, for example, set `PROVIDER = db` under `[session]`, and in Express give `express-session` a `store`"
     )]
     Memory,
+    #[strum(
+        to_string = "It ran alone, so an earlier request has not released that lock. Release an advisory lock on the connection that acquired it, which a pool does not guarantee"
+    )]
+    HeldLock,
     #[strum(
         to_string = "Its statement probably has a value that the application keeps in memory, or an id that a sequence gives only once. Turn such caches off for the check"
     )]
@@ -96,6 +104,8 @@ pub(super) async fn replay_all(
     let count = selection.selected.len();
     let mut write_timing = WriteTiming::default();
     let mut failures = Vec::new();
+    // The requests that only the process of the recording accepts.
+    let mut bound_to_process = BTreeSet::new();
     for (index, (operation, selected)) in operations.iter().zip(&selection.selected).enumerate() {
         runner
             .testbed
@@ -114,7 +124,10 @@ pub(super) async fn replay_all(
                     {
                         cause
                     }
-                    _ if replay(runner, &operations, Role::A).await?.is_ok() => Cause::Memory,
+                    _ if replay(runner, &operations, Role::A).await?.is_ok() => {
+                        bound_to_process.insert(index);
+                        if cause == Cause::HeldLock { cause } else { Cause::Memory }
+                    }
                     Cause::Other if runner.testbed.context.files.borrow().has_unnamed_changes() => {
                         Cause::File
                     }
@@ -143,15 +156,20 @@ pub(super) async fn replay_all(
     let mut replays = vec![true; count];
     for (index, difference, cause) in &failures {
         let selected = &mut selection.selected[*index];
+        let reason = if *cause == Cause::HeldLock {
+            format!("and otherwise {difference}")
+        } else {
+            "so it keeps state in memory".to_owned()
+        };
         // An application may have cached the rows of a later state.
         runner.calibration = Calibration {
             restart_reason: Some(format!(
-                "{} replays only after a restart, so it keeps state in memory",
+                "{} replays only after a restart, {reason}",
                 selected.name
             )),
             ..selected.calibration.clone()
         };
-        let may_be_cache = *cause != Cause::Memory
+        let may_be_cache = !bound_to_process.contains(index)
             && is_primary(*index)
             && !is_majority(&failures, primary_count.max(WATCHED_MAX));
         replays[*index] = may_be_cache
@@ -185,7 +203,11 @@ pub(super) async fn replay(
             runner.testbed.recover().await?;
             return Ok(Err(Mismatch {
                 difference: shorten(&reason, 300).trim_end_matches('.').to_owned(),
-                cause: Cause::Aborted,
+                cause: if reason.contains(WAITS_FOR_ADVISORY_LOCK) {
+                    Cause::HeldLock
+                } else {
+                    Cause::Aborted
+                },
             }));
         }
     };
@@ -212,6 +234,14 @@ pub(super) async fn replay(
             own if own == recorded => "it changed nothing when it was sent again".to_owned(),
             own => format!("it got {recorded} in the recording, and {own} when it was sent again"),
         };
+
+    let mut steps = run.steps_of(role);
+    if let Some(lock) = steps.find(|it| it.statement.is_advisory_lock() && it.is_refused_lock()) {
+        let lock = runner.project().secrets.mask_output(&lock.statement.text);
+        let difference =
+            format!("{difference}, because the advisory lock of `{lock}` was still held");
+        return Ok(Err(Mismatch { difference, cause: Cause::HeldLock }));
+    }
 
     let error = run.steps_of(role).find_map(|step| match &step.reply {
         Reply::Error { message, .. } => Some(message),

@@ -12,9 +12,9 @@ use crate::{
             dialect::Dialect,
             footprint::Footprint,
             sql_facts::{
-                Interior, Kind, SqlFacts, Verb, classify, defeats_undo_log, has_hidden_access,
-                interior, keyword, main_table, may_define_dynamic_sql, releases_all_locks, tables,
-                target,
+                Interior, Kind, Lock, SqlFacts, Verb, classify, defeats_undo_log,
+                has_hidden_access, interior, keyword, main_table, may_define_dynamic_sql,
+                releases_all_locks, tables, target,
             },
             sql_tokenizer::{Clauses, Sql, Word, map_quoted},
         },
@@ -446,6 +446,10 @@ impl Statement {
         self.target.is_none() && self.facts.lock.is_some()
     }
 
+    pub(crate) fn is_advisory_lock(&self) -> bool {
+        matches!(self.facts.lock, Some(Lock::SessionAdvisory | Lock::TransactionAdvisory))
+    }
+
     /// Whether it acquires a Redis key that is free, as a lock does.
     pub(crate) fn is_redis_claim(&self) -> bool {
         let has_nx = self.clauses.values.iter().skip(2).any(|it| it.eq_ignore_ascii_case("NX"));
@@ -531,7 +535,7 @@ fn hash(text: &str) -> Label {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::app::model::statement::sql_facts::{IfLocked, Lock};
+    use crate::app::model::statement::sql_facts::IfLocked;
 
     fn statement(text: &str) -> Statement {
         let names = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
