@@ -114,7 +114,7 @@ def write_runs(runs: Any, path: Path) -> None:
 
 def run(case: Case, binary: Path, records: bool) -> str:
     environment = {
-        "PATH": f"{ROOT}/.venv/bin:{os.environ['PATH']}",
+        "PATH": f"{ROOT}/.venv/bin:{binary.parent}:{os.environ['PATH']}",
         "NODE_PATH": f"{ROOT}/.venv/node/node_modules",
         "PYTHONDONTWRITEBYTECODE": "1",
     }

@@ -3,6 +3,7 @@
 pub(crate) mod analysis;
 pub(crate) mod anomalies;
 mod blame;
+mod critical_section;
 mod cycle;
 mod deadlock;
 mod difference_order;
@@ -11,6 +12,7 @@ mod failed_run;
 mod failures;
 pub(crate) mod fingerprint;
 pub(crate) mod lock_faults;
+mod lock_misuse;
 mod locks;
 pub(crate) mod other_order;
 mod source_call_sites;

@@ -149,6 +149,20 @@ impl Schedule {
             () if says("lock expired") || says("with another key") => {
                 self.steps.iter().filter(|step| is_lock(step)).count() > 1
             }
+            () if says("both found it free") => ["A", "B"].iter().all(|actor| {
+                self.any(|read| {
+                    read.actor == *actor
+                        && read.is_void()
+                        && self.after(read).any(|it| it.has(&[": set"]) && !it.has(&[" nx"]))
+                })
+            }),
+            () if says("locked a different key") => {
+                let key = |step: &Step| step.sql.split(' ').nth(2).map(str::to_owned);
+                let mut locks = self.steps.iter().filter(|step| step.has(&[" nx"]));
+                locks
+                    .next()
+                    .is_some_and(|one| locks.any(|it| it.actor != one.actor && key(it) != key(one)))
+            }
             () if says("did not get the lock") => {
                 self.any(|step| is_lock(step) && self.after(step).any(Step::has_effect))
             }

@@ -11,7 +11,7 @@ use crate::app::{
         deadlock::{self, Waits},
         explanation::Explanation,
         failed_run::FailedRun,
-        failures, locks, stale_key,
+        failures, lock_misuse, locks, stale_key,
         stale_read::{self, StaleRead},
     },
     model::verdict::Verdict,
@@ -40,6 +40,15 @@ pub(crate) enum Anomaly {
     /// The lock ended before the write was committed.
     #[strum(to_string = "Lock released too early")]
     EarlyRelease,
+    /// An operation did not get a Redis lock, and did its work anyway.
+    #[strum(to_string = "Fail-open lock")]
+    FailOpen,
+    /// A Redis lock is acquired with a read and a separate write, so both operations got it.
+    #[strum(to_string = "Get-then-set lock")]
+    GetThenSet,
+    /// The operations changed the same data under Redis locks with different keys.
+    #[strum(to_string = "Lock on the wrong key")]
+    WrongKey,
     /// A Redis lock expired while its holder was paused.
     #[strum(to_string = "Expired lock")]
     ExpiredLock,
@@ -189,7 +198,17 @@ pub(super) fn refine(
         (Verdict::Error, _) => busy()
             .or_else(|| Some((Anomaly::ExpiredLock, locks::expired(run)?)))
             .or_else(|| Some((Anomaly::MissingRetry, stale_key::missing_retry(run)?))),
-        (Verdict::Race, None) => Some((Anomaly::CheckThenAct, stale_key::repeated_write(run)?)),
+        (Verdict::Race, None) => misused_lock(run)
+            .or_else(|| Some((Anomaly::CheckThenAct, stale_key::repeated_write(run)?))),
+        (_, Some(Anomaly::UncheckedResult)) => None,
+        (Verdict::Race | Verdict::Invariant, _) => misused_lock(run),
         _ => None,
     }
+}
+
+fn misused_lock(run: FailedRun<'_>) -> Option<(Anomaly, Explanation)> {
+    let fail_open = lock_misuse::fail_open(run).map(|it| (Anomaly::FailOpen, it));
+    fail_open
+        .or_else(|| Some((Anomaly::GetThenSet, lock_misuse::get_then_set(run)?)))
+        .or_else(|| Some((Anomaly::WrongKey, lock_misuse::wrong_key(run)?)))
 }

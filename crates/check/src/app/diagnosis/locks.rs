@@ -3,6 +3,7 @@
 use crate::app::{
     diagnosis::{
         blame::Cycle,
+        critical_section::CriticalSection,
         explanation::{Advice, Explanation},
         failed_run::FailedRun,
         stale_read::StaleRead,
@@ -39,6 +40,7 @@ fn releases(release: &Step, lock: &Step) -> bool {
     match lock.statement.kind {
         Kind::Redis => {
             release.statement.may_delete_key()
+                && release.statement.label() != lock.statement.label()
                 && release.written_keys().any(|key| lock.written_keys().any(|it| it == key))
         }
         _ => is_unlock(&release.statement),
@@ -69,8 +71,13 @@ fn locks_of(
     let is_taken = |lock: &Step| {
         is_lock(lock) && (!lock.statement.tables.is_empty() || !lock.reply.is_error())
     };
-    let locks =
-        timeline.before(write).filter(|it| is_taken(&timeline[*it]) && is_shared(timeline, *it));
+    let is_script_lock = |step: StepIndex| {
+        timeline[step].statement.is_script()
+            && CriticalSection::starting_at(timeline, step).is_some()
+    };
+    let locks = timeline
+        .before(write)
+        .filter(|it| (is_taken(&timeline[*it]) || is_script_lock(*it)) && is_shared(timeline, *it));
     locks.partition(|lock| timeline.time(*lock) <= timeline.time(read))
 }
 
@@ -204,8 +211,12 @@ pub(super) fn released_before_commit(stale: StaleRead<'_>) -> Option<Explanation
     let of_both = |lock| [(timeline.twin(lock), missed), (Some(lock), write)];
     locks_of(stale).0.into_iter().flat_map(of_both).find_map(|(lock, write)| {
         let lock = lock.filter(|lock| timeline.actor(*lock) == timeline.actor(write))?;
-        let release =
-            timeline.after(lock).find(|later| releases(&timeline[*later], &timeline[lock]))?;
+        let release = match CriticalSection::starting_at(timeline, lock) {
+            Some(section) => section.release,
+            None => {
+                timeline.after(lock).find(|later| releases(&timeline[*later], &timeline[lock]))?
+            }
+        };
         let moment = match timeline.time(release) {
             time if time >= timeline.visible_at(write)? => return None,
             time if time > timeline.time(write) => "its commit",

@@ -2,6 +2,7 @@
 
 use crate::app::{
     diagnosis::{
+        critical_section,
         explanation::{Advice, Explanation},
         failed_run::FailedRun,
         stale_read::StaleRead,
@@ -24,11 +25,18 @@ fn script(timeline: &Timeline<'_>, read: StepIndex) -> Option<Advice> {
     (writes_key && !timeline[read].statement.lists_keys()).then_some(advice)
 }
 
-fn explain(timeline: &Timeline<'_>, steps: [StepIndex; 3], ending: &str) -> Explanation {
+fn explain(run: FailedRun<'_>, steps: [StepIndex; 3], ending: &str) -> Explanation {
+    let timeline = run.timeline;
     let [read, missed, write] = steps;
     let [victim, rival] = [read, missed].map(|step| timeline.actor(step));
     let cause = format!("{victim} had read the key before {rival} changed it, and {ending}.");
-    Explanation::new(cause, script(timeline, read)).at(&[read, write])
+    // A counter that starts with a miss is written by the second operation too.
+    let is_guard = timeline.after(read).any(|step| {
+        critical_section::sets_after_miss(&timeline[read], &timeline[step])
+            && run.is_skipped_serially(step)
+    });
+    let advice = if is_guard { Some(Advice::SetIfAbsent) } else { script(timeline, read) };
+    Explanation::new(cause, advice).at(&[read, write])
 }
 
 /// Only a reply tells of it, so there is nothing to fix.
@@ -76,7 +84,7 @@ pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
     let is_miss = matches!(&reader.reply, Reply::Value(it) if it.is_empty() || it == "nil");
     let ending = format!("then overwrote {rival}'s write");
     (overwrites && (!is_miss || run.is_harmful(back.to)))
-        .then(|| explain(timeline, [read, missed, write], &ending))
+        .then(|| explain(run, [read, missed, write], &ending))
 }
 
 /// ```text
@@ -84,9 +92,9 @@ pub(super) fn lost_update(stale: StaleRead<'_>) -> Option<Explanation> {
 /// B:                 GET stock -> 1, DECR stock
 /// ```
 pub(super) fn check_then_act(stale: StaleRead<'_>) -> Option<Explanation> {
-    let StaleRead { timeline, read, missed, write, .. } = stale;
+    let StaleRead { run, timeline, read, missed, write, .. } = stale;
     (timeline[read].statement.kind == Kind::Redis)
-        .then(|| explain(timeline, [read, missed, write], "acted on the old value"))
+        .then(|| explain(run, [read, missed, write], "acted on the old value"))
 }
 
 /// The later write changes nothing, so it closes no cycle.
@@ -103,7 +111,7 @@ pub(super) fn repeated_write(run: FailedRun<'_>) -> Option<Explanation> {
     misses.find_map(|edge| {
         let label = timeline[edge.to].statement.label();
         let write = timeline.after(read).find(|step| timeline[*step].statement.label() == label)?;
-        let explanation = explain(timeline, [read, edge.to, write], "then sent the same write");
+        let explanation = explain(run, [read, edge.to, write], "then sent the same write");
         Some(Explanation { hides_cycle: true, ..explanation.beside([edge.to]) })
     })
 }

@@ -179,7 +179,7 @@ pub(super) fn is_lock_or_session(run: &History, write: &Step) -> bool {
 
 /// Whether an operation creates a key and then removes it, and so leaves it as it found it. After
 /// an expiry, the removal changes nothing. Case: `everyday-redis-lock_script`.
-pub(super) fn is_released(run: &History, role: Role, key: &[u8]) -> bool {
+pub(crate) fn is_released(run: &History, role: Role, key: &[u8]) -> bool {
     let uses = run.steps_of(role).filter(|step| step.statement.keys.contains(key));
     let mut uses = uses.skip_while(|it| !it.has_effect() && !it.statement.is_redis_claim());
     let Some(Step { statement: acquire, .. }) = uses.next() else { return false };

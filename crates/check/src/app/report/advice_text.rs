@@ -14,7 +14,9 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         Advice::CallAfterWrite => {
             "Make the write that can be refused first, and the call only if it succeeded."
         }
-        Advice::CheckLockResult => "Check the result of the lock call, and stop if it failed.",
+        Advice::CheckLockResult => {
+            "Check the result of the lock call, and stop if the acquire fails."
+        }
         Advice::CheckRowCount => {
             "Check the number of rows that the write changed. If it is 0, roll back and stop."
         }
@@ -65,6 +67,9 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
                 None => format!("Read the row with `FOR UPDATE`{scope}."),
             }
         }
+        Advice::LockWhatChanges => {
+            "Lock what is changed: build the key from the id of that data, such as the product, and use it in every operation that writes there."
+        }
         Advice::OneSnapshot { is_one_commit } => &format!(
             "{} both values in one transaction at `REPEATABLE READ`.",
             if *is_one_commit { "Read" } else { "Commit the writes together, and read" }
@@ -107,6 +112,9 @@ pub(super) fn of(advice: &Advice, dialect: Dialect) -> String {
         }
         Advice::Serializable => {
             "Run the transaction at `SERIALIZABLE`, and retry it when the database aborts it."
+        }
+        Advice::SetIfAbsent => {
+            "Check and set the key in one command before the work, `SET key value NX`, and stop if that returns nil. Keep any TTL. Cache libraries call this `add`."
         }
         Advice::SortLocks => "Take them in one order everywhere, for example sorted by id.",
         Advice::SortRows => "Sort the rows by their unique key before you insert them.",
