@@ -16,7 +16,7 @@ use crate::{
             ids::Role, lock_name::lock_name, statement::parsed::Label, step::Step,
             verdict::LockFault,
         },
-        project::{operation::Operation, operation_pair::OperationPair},
+        project::operation_pair::OperationPair,
         results::{
             lock_result::{LockResult, LockSummary},
             pair_result::PairResult,
@@ -67,8 +67,6 @@ pub(super) struct LockPlanner {
     /// The names of all watched keys.
     watched: BTreeSet<String>,
     refusals: BTreeSet<RefusalPath>,
-    /// The names of the recorded refusals that have a study of their own.
-    recorded_refusals: BTreeSet<Option<String>>,
 }
 
 impl LockPlanner {
@@ -113,19 +111,9 @@ impl LockPlanner {
                 add(LockStudy { are_known: true, ..study(shared) }, None);
             }
             Phase::Leak => {
-                let leak_study = |keys| LockStudy { is_leak_only: true, ..study(keys) };
                 let mut keys = self.locks_of_new_refusals(baseline, holder);
                 keys.retain(|key| earlier.is_none_or(|study| !study.keys.contains(key)));
-                add(leak_study(keys), None);
-                shared.retain(|key| self.lock(key).is_some());
-                for refused in recorded_refusals(operations, holder) {
-                    if !shared.is_empty() && self.recorded_refusals.insert(refused.name.clone()) {
-                        add(
-                            leak_study(shared.clone()),
-                            Some(OperationPair::new(operations.project, [refused; 2])),
-                        );
-                    }
-                }
+                add(LockStudy { is_leak_only: true, ..study(keys) }, None);
             }
             _ => {}
         }
@@ -178,15 +166,4 @@ impl LockPlanner {
         }
         keys.into_iter().filter(|key| self.lock(key).is_some()).collect()
     }
-}
-
-/// The refused requests to the holder's route. They have no pair unless they work in another state.
-fn recorded_refusals<'a>(
-    operations: &OperationPair<'a>,
-    holder: Role,
-) -> impl Iterator<Item = &'a Operation> + use<'a> {
-    let route = operations.get(holder).route();
-    operations.project.operations().iter().filter(move |operation| {
-        operation.route() == route && operation.recorded().is_some_and(|it| it.needs_earlier_state)
-    })
 }

@@ -188,11 +188,7 @@ async fn run_trials<'a>(
             serial
                 .push(runs::initial(runner, &operations, &operations.starting_with(first)).await?);
         }
-        *baseline = if study.is_leak_only {
-            Baseline::new(operations, &runner.ignored, serial, false)
-        } else {
-            serial_runs::baseline(runner, operations, serial, false).await?
-        };
+        *baseline = serial_runs::baseline(runner, operations, serial, false).await?;
     }
     loop {
         let results = study.assess(baseline).into_iter().flat_map(|it| it.results);
