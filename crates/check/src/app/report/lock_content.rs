@@ -62,8 +62,9 @@ fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Optio
     for check in checks.iter().filter(|check| status(check) == worst) {
         let content = occurrence(result, id, check)?;
         let pair = &result.pairs[check.pair].baseline.operations;
-        let name =
-            if pair.has_one_operation() { check.operation.clone() } else { Some(pair.name()) };
+        let is_of_pair =
+            id == LockFault::LeaseExpired && check.finding.is_some() && !pair.has_one_operation();
+        let name = if is_of_pair { Some(pair.name()) } else { check.operation.clone() };
         operations.extend(check.operation.clone());
         let is_same =
             |known: &CheckContent| known.text == content.text && known.place() == content.place();
@@ -75,7 +76,13 @@ fn check(result: &CheckResult<'_>, id: LockFault, checks: &[LockCheck]) -> Optio
             None => groups.push((content, BTreeSet::from_iter(name))),
         }
     }
-    let has_names = result.project.operations().len() > 1 && worst != Status::NotApplicable;
+    let is_general = match worst {
+        Status::NotApplicable => groups.len() == 1,
+        // `fail-open` may have run in only one operation.
+        Status::Ok => groups.len() == 1 && id != LockFault::FailOpen,
+        _ => false,
+    };
+    let has_names = result.project.operations().len() > 1 && !is_general;
     let mut contents = groups.into_iter().map(|(mut content, names)| {
         if has_names {
             content.text = format!("In {}: {}", list(Vec::from_iter(names)), content.text);

@@ -107,7 +107,7 @@ pub(super) fn remark(lock: &LockDiagnosis, project: &Project) -> Option<String> 
             Some("A real pause as long as the TTL confirmed it.".to_owned())
         }
         LockFault::LeaseExpired => Some(
-            "Locklab deleted the key instead of waiting for its TTL. If a shorter timeout stops your holder first, this cannot happen.".to_owned(),
+            "Locklab deleted the key instead of waiting for its TTL. In a real pause, a timeout of yours may stop the holder first.".to_owned(),
         ),
         LockFault::LockLeak => Some(format!(
             "If that is a deliberate delay, pass {}.",
